@@ -3,45 +3,25 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use futures_util::future::BoxFuture;
-use maas_client::Client;
+use async_trait::async_trait;
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 
-use crate::WatchOptions;
-use crate::agreement::Bounds;
 use crate::drain_rule::DrainRule;
 
 /// Who keeps the machines of clusters, and replaces one that is away for too long.
+#[async_trait]
 pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
-    /// The region that has the machines.
-    fn maas(&self) -> &Client;
-
-    /// How operations are watched.
-    fn watch(&self) -> &WatchOptions;
-
-    /// What was agreed to.
-    fn bounds(&self) -> &Bounds;
-
-    fn kubeconfig<'a>(&'a self, cluster: &'a str) -> BoxFuture<'a, Result<Kubeconfig, Error>>;
+    async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error>;
 
     /// The workers of a cluster as they are now.
-    fn workers<'a>(&'a self, cluster: &'a str) -> BoxFuture<'a, Result<ManagedWorkers, Error>>;
+    async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error>;
 
     /// Has it leave a server alone while this `run` has it out of service, or look after it again without one.
-    fn hold<'a>(
-        &'a self,
-        cluster: &'a str,
-        system_id: &'a str,
-        run: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<(), Error>>;
+    async fn hold(&self, cluster: &str, system_id: &str, run: Option<&str>) -> Result<(), Error>;
 
     /// Has it take another server in place of this one, which it gives back.
-    fn replace<'a>(
-        &'a self,
-        cluster: &'a str,
-        system_id: &'a str,
-    ) -> BoxFuture<'a, Result<(), Error>>;
+    async fn replace(&self, cluster: &str, system_id: &str) -> Result<(), Error>;
 }
 
 /// The workers of a cluster.
@@ -65,6 +45,12 @@ pub(crate) struct ManagedWorkers {
 impl ManagedWorkers {
     /// So long pods get to leave a node where nothing else is said.
     pub(crate) const DRAIN_DEADLINE_S: u32 = 900;
+
+    /// The worker on this server, unless its cluster gives it back.
+    pub(crate) fn worker(&self, system_id: &str) -> Option<&ManagedWorker> {
+        let mut workers = self.workers.iter();
+        workers.find(|it| it.system_id == system_id && !it.is_stranded)
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

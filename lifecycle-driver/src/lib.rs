@@ -66,6 +66,7 @@ mod progress;
 mod steps;
 pub mod stored_file;
 mod taken_machines;
+mod tolerated;
 mod turnover;
 mod until;
 mod update_plan;

@@ -54,6 +54,18 @@ impl Problem {
         }
     }
 
+    /// Something that should be known, with a code that the rules do not have.
+    #[cfg(feature = "cluster-api-and-pools")]
+    pub(crate) fn warning(code: &'static str, message: impl Into<String>) -> Self {
+        Self::of_error(&Error::refused(code, message.into())).into_warning()
+    }
+
+    /// The same about this place in the document.
+    pub(crate) fn at(mut self, path: impl Into<String>) -> Self {
+        self.path = path.into();
+        self
+    }
+
     /// The same, as something that should only be known.
     pub(crate) fn into_warning(mut self) -> Self {
         self.severity = Severity::Warning;

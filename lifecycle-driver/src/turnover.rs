@@ -98,3 +98,10 @@ impl Turnover {
         self.0.values().any(is_slow).then_some(hint)
     }
 }
+
+/// Whether a plan has an action of this name, such as `deploy`, for a pool.
+#[cfg(feature = "cluster-api-and-pools")]
+pub(crate) fn does(plan: &Plan, verb: &str, pool: &str) -> bool {
+    let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
+    actions.any(|action| action.verb.name() == verb && action.pool() == Some(pool))
+}

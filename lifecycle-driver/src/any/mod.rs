@@ -117,7 +117,7 @@ impl AnyDriver {
         match self {
             Self::Clusters(driver) => driver.plan_in_words(plan).await,
             Self::ClusterApi(_) => Ok(plan.clone()),
-            Self::Pools(driver) => steps::named(plan, driver.maas()).await,
+            Self::Pools(driver) => steps::named(plan, &driver.maas).await,
         }
     }
 

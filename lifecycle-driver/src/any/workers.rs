@@ -9,7 +9,8 @@ impl Driver {
     /// The workers of a cluster, to be restarted in turns.
     #[must_use]
     pub fn workers(&self, cluster: &str) -> Servers {
-        Servers::of_cluster(cluster, Arc::new(self.clone()))
+        let manager = Arc::new(self.clone());
+        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.bounds)
     }
 }
 
@@ -17,6 +18,7 @@ impl ClusterApiDriver {
     /// The workers of a cluster, to be restarted or tested in turns.
     #[must_use]
     pub fn workers(&self, cluster: &str) -> Servers {
-        Servers::of_cluster(cluster, Arc::new(self.clone()))
+        let manager = Arc::new(self.clone());
+        Servers::of_cluster(cluster, manager, &self.maas, &self.watch, &self.bounds)
     }
 }

@@ -74,7 +74,7 @@ impl<P: AsRef<Path>> From<P> for ManagementCluster {
 /// Cheap to clone. It keeps nothing between calls: what it knows it reads from the management cluster and from MAAS.
 #[derive(Clone, Debug)]
 pub struct ClusterApiDriver {
-    maas: maas_client::Client,
+    pub(crate) maas: maas_client::Client,
     api: ApiServer,
     namespace: String,
     clock: Clock,

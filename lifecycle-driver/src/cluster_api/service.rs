@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use futures_util::future::BoxFuture;
+use async_trait::async_trait;
 use http::Method;
-use maas_client::{Client, NodeStatus};
+use maas_client::NodeStatus;
 use palette_client::Kubeconfig;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
@@ -14,8 +14,6 @@ use super::kinds::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK
 use super::object::Object;
 use super::observed::{Observed, pool_of};
 use super::server::MANAGER;
-use crate::WatchOptions;
-use crate::agreement::Bounds;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::drain_rule::DrainRule;
 
@@ -99,6 +97,13 @@ impl Observed {
         let is_complete =
             there == wanted as usize && self.machines.iter().all(|it| self.has_machine(it.uid()));
         (!is_complete).then(|| format!("not all of its {wanted} machines are there"))
+    }
+
+    /// The Machine and the MaasMachine of a server.
+    fn objects_of(&self, system_id: &str) -> Option<(&Object, &Object)> {
+        let machines = self.machines.iter();
+        let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
+        pairs.find(|(_, of_maas)| of_maas.text("/spec/systemID") == system_id)
     }
 }
 
@@ -192,80 +197,43 @@ impl ClusterApiDriver {
     }
 }
 
+#[async_trait]
 impl ClusterManager for ClusterApiDriver {
-    fn maas(&self) -> &Client {
-        &self.maas
+    async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
+        self.kubeconfig(cluster).await
     }
 
-    fn watch(&self) -> &WatchOptions {
-        &self.watch
-    }
-
-    fn bounds(&self) -> &Bounds {
-        &self.bounds
-    }
-
-    fn kubeconfig<'a>(&'a self, cluster: &'a str) -> BoxFuture<'a, Result<Kubeconfig, Error>> {
-        self.kubeconfig(cluster)
-    }
-
-    fn workers<'a>(&'a self, cluster: &'a str) -> BoxFuture<'a, Result<ManagedWorkers, Error>> {
-        Box::pin(async move {
-            let seen = self.there(cluster).await?;
-            let (rules, unread_rules) = self.drain_rules().await?;
-            Ok(ManagedWorkers {
-                unread_rules,
-                given_up_s: self.given_up_s(cluster).await?,
-                ..seen.kept_workers(&rules)
-            })
+    async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
+        let seen = self.there(cluster).await?;
+        let (rules, unread_rules) = self.drain_rules().await?;
+        Ok(ManagedWorkers {
+            unread_rules,
+            given_up_s: self.given_up_s(cluster).await?,
+            ..seen.kept_workers(&rules)
         })
     }
 
-    fn replace<'a>(
-        &'a self,
-        cluster: &'a str,
-        system_id: &'a str,
-    ) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(async move {
-            let seen = self.observe(cluster).await?;
-            let is_it = |it: &&Object| {
-                let of_maas = seen.maas_machine(it);
-                of_maas.is_some_and(|it| it.text("/spec/systemID") == system_id)
-            };
-            match seen.machines.iter().find(is_it) {
-                Some(machine) => {
-                    self.remove(machine, self.bounds.permit_asked(cluster)?)
-                        .await
-                }
-                None => Ok(()),
-            }
-        })
+    async fn replace(&self, cluster: &str, system_id: &str) -> Result<(), Error> {
+        let seen = self.observe(cluster).await?;
+        let Some((machine, _)) = seen.objects_of(system_id) else {
+            return Ok(());
+        };
+        let permit = self.bounds.permit_asked(cluster)?;
+        self.remove(machine, permit).await
     }
 
-    fn hold<'a>(
-        &'a self,
-        cluster: &'a str,
-        system_id: &'a str,
-        run: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(async move {
-            let seen = self.observe(cluster).await?;
-            let pairs = seen
-                .machines
-                .iter()
-                .filter_map(|it| Some((it, seen.maas_machine(it)?)));
-            let mut pairs = pairs.filter(|(_, it)| it.text("/spec/systemID") == system_id);
-            let Some((machine, of_maas)) = pairs.next() else {
-                return Ok(());
-            };
-            if run.is_none() {
-                return self.end_hold(machine, of_maas).await;
-            }
-            // First the one without which the server would be given back.
-            self.annotate(&MAAS_MACHINE, of_maas, PAUSED, run).await?;
-            self.annotate(&MACHINE, machine, SKIP_REMEDIATION, run)
-                .await
-        })
+    async fn hold(&self, cluster: &str, system_id: &str, run: Option<&str>) -> Result<(), Error> {
+        let seen = self.observe(cluster).await?;
+        let Some((machine, of_maas)) = seen.objects_of(system_id) else {
+            return Ok(());
+        };
+        if run.is_none() {
+            return self.end_hold(machine, of_maas).await;
+        }
+        // First the one without which the server would be given back.
+        self.annotate(&MAAS_MACHINE, of_maas, PAUSED, run).await?;
+        self.annotate(&MACHINE, machine, SKIP_REMEDIATION, run)
+            .await
     }
 }
 

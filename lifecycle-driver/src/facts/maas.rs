@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::Deserialize;
 use ipnet::IpNet;
 use lifecycle_core::spec::{ClusterDocument, subnet_id};
-use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Owner, PoolSpec, Power, Subnet};
+use lifecycle_core::{ClusterSpec, Machine, MachineStatus, PoolSpec, Power, Subnet};
 use maas_client::{
     BootResource, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost,
 };
@@ -308,7 +308,7 @@ async fn list(
 
 /// A machine that the engine may choose.
 fn candidate(machine: &maas_client::Machine) -> Machine {
-    let mut seen = observed(machine, &BTreeMap::new());
+    let mut seen = observed(machine);
     // MAAS shows it as off until it is deployed, and knows nothing from then on.
     if machine.power_type == "manual" && machine.status == NodeStatus::Ready {
         seen.power = Power::Unknown;
@@ -316,11 +316,8 @@ fn candidate(machine: &maas_client::Machine) -> Machine {
     seen
 }
 
-/// A machine as the engine sees it; `owners` by host name.
-pub(crate) fn observed(
-    machine: &maas_client::Machine,
-    owners: &BTreeMap<String, Owner>,
-) -> Machine {
+/// A machine as the engine sees it, without whose it is.
+pub(crate) fn observed(machine: &maas_client::Machine) -> Machine {
     let gb = |bytes: u64| u32::try_from(bytes / 1_000_000_000).unwrap_or(u32::MAX);
     let boot = machine.boot_disk.as_ref().map(|disk| disk.id);
     let mut disks: Vec<&maas_client::BlockDevice> =
@@ -353,7 +350,7 @@ pub(crate) fn observed(
             PowerState::Error => Power::Error,
             _ => Power::Unknown,
         },
-        owner: owners.get(&machine.hostname).cloned(),
+
         ..Machine::default()
     }
 }

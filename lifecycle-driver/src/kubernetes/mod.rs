@@ -135,14 +135,45 @@ impl ApiServer {
         let (mut all, mut next) = (Vec::new(), String::new());
         loop {
             let path = format!("{path}?limit={PAGE}{filter}{next}");
-            let call = self.call(operation, Method::GET, &path, None)?;
-            let page: Page<T> = self.client.json(&call).await?;
+            let page: Page<T> = self.get(operation, &path).await?;
             all.extend(page.items.unwrap_or_default());
             if page.metadata.next.is_empty() {
                 return Ok(all);
             }
             next = format!("&continue={}", page.metadata.next);
         }
+    }
+
+    /// Reads what stands at a path.
+    pub(crate) async fn get<T: DeserializeOwned>(
+        &self,
+        operation: &'static str,
+        path: &str,
+    ) -> Result<T, Error> {
+        let call = self.call(operation, Method::GET, path, None)?;
+        self.client.json(&call).await
+    }
+
+    /// Merges a change into an object.
+    pub(crate) async fn patch(
+        &self,
+        operation: &'static str,
+        path: &str,
+        change: &Value,
+    ) -> Result<(), Error> {
+        let call = self.call(operation, Method::PATCH, path, Some(change))?;
+        self.execute(&call.idempotent(true)).await.map(drop)
+    }
+
+    /// Deletes an object as its `DeleteOptions` say.
+    pub(crate) async fn delete(
+        &self,
+        operation: &'static str,
+        path: &str,
+        options: &Value,
+    ) -> Result<(), Error> {
+        let call = self.call(operation, Method::DELETE, path, Some(options))?;
+        self.execute(&call).await.map(drop)
     }
 
     /// A call whose body, if it is a PATCH, is merged into the object.

@@ -1,16 +1,14 @@
 //! Workers of a cluster that Palette keeps: they are restarted in turns, and nothing more.
 
-use futures_util::future::BoxFuture;
-use maas_client::Client;
+use async_trait::async_trait;
 use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
 use sdk_transport::Error;
 use serde_json::Value;
 
-use crate::agreement::Bounds;
+use crate::Driver;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::document::read_tree;
 use crate::palette::watch::Watch;
-use crate::{Driver, WatchOptions};
 
 /// That Palette takes a server for a failed one after a time, and gives it back. A pool can override what holds for the cluster.
 fn replaces<'a>(pools: impl Iterator<Item = &'a NodePool>, health: &MachineHealthConfig) -> String {
@@ -53,73 +51,55 @@ fn of_pools(values: &[(&str, String)]) -> String {
     each.collect::<Vec<_>>().join(", ")
 }
 
+#[async_trait]
 impl ClusterManager for Driver {
-    fn maas(&self) -> &Client {
-        &self.maas
+    async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
+        self.kubeconfig(cluster).await
     }
 
-    fn watch(&self) -> &WatchOptions {
-        &self.watch
-    }
-
-    fn bounds(&self) -> &Bounds {
-        &self.bounds
-    }
-
-    fn kubeconfig<'a>(&'a self, cluster: &'a str) -> BoxFuture<'a, Result<Kubeconfig, Error>> {
-        self.kubeconfig(cluster)
-    }
-
-    fn workers<'a>(&'a self, cluster: &'a str) -> BoxFuture<'a, Result<ManagedWorkers, Error>> {
-        Box::pin(async move {
-            let (driver, found) = self.cluster_named(cluster).await?;
-            let present = driver.present(&found.uid).await?;
-            let look = Watch::new(&driver, cluster, &found.uid, present.pool_names())
-                .before()
-                .await?;
-            let workers = present.pools.iter().filter(|pool| !pool.is_control_plane);
-            let pools = workers.clone();
-            let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DRAIN_DEADLINE_S));
-            let mut kept = ManagedWorkers {
-                pools: pools.collect(),
-                only_restarts: Some("Palette would replace a server that MAAS tests".to_owned()),
-                ..ManagedWorkers::default()
-            };
-            let health = present.settings.machine_health.as_ref();
-            kept.replaces = health.map(|health| replaces(workers, health));
-            let state = look.state.unwrap_or_default();
-            if state != "Running" {
-                kept.busy = Some(format!("the cluster is {state}"));
+    async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
+        let (driver, found) = self.cluster_named(cluster).await?;
+        let present = driver.present(&found.uid).await?;
+        let look = Watch::new(&driver, cluster, &found.uid, present.pool_names())
+            .before()
+            .await?;
+        let workers = present.pools.iter().filter(|pool| !pool.is_control_plane);
+        let pools = workers.clone();
+        let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DRAIN_DEADLINE_S));
+        let mut kept = ManagedWorkers {
+            pools: pools.collect(),
+            only_restarts: Some("Palette would replace a server that MAAS tests".to_owned()),
+            ..ManagedWorkers::default()
+        };
+        let health = present.settings.machine_health.as_ref();
+        kept.replaces = health.map(|health| replaces(workers, health));
+        let state = look.state.unwrap_or_default();
+        if state != "Running" {
+            kept.busy = Some(format!("the cluster is {state}"));
+        }
+        let mut leaving = look.nodes;
+        leaving.retain(|node| node.state == MachineState::Deleting.as_str());
+        for machine in look.machines {
+            if leaving.iter().any(|node| node.name == machine.hostname) {
+                kept.busy = Some(format!("{} is being replaced", machine.hostname));
+            } else if kept.pools.contains_key(&machine.pool) && !machine.back {
+                kept.workers.push(ManagedWorker {
+                    system_id: machine.system_id,
+                    pool: machine.pool,
+                    ..ManagedWorker::default()
+                });
             }
-            let mut leaving = look.nodes;
-            leaving.retain(|node| node.state == MachineState::Deleting.as_str());
-            for machine in look.machines {
-                if leaving.iter().any(|node| node.name == machine.hostname) {
-                    kept.busy = Some(format!("{} is being replaced", machine.hostname));
-                } else if kept.pools.contains_key(&machine.pool) && !machine.back {
-                    kept.workers.push(ManagedWorker {
-                        system_id: machine.system_id,
-                        pool: machine.pool,
-                        ..ManagedWorker::default()
-                    });
-                }
-            }
-            Ok(kept)
-        })
+        }
+        Ok(kept)
+    }
+
+    async fn replace(&self, cluster: &str, _: &str) -> Result<(), Error> {
+        let message = format!("Palette itself replaces the servers of {cluster}");
+        Err(Error::refused("E_UNSUPPORTED", message))
     }
 
     /// A server that starts again stays Deployed, and Palette has nothing that would hold it off a single one.
-    fn replace<'a>(&'a self, cluster: &'a str, _: &'a str) -> BoxFuture<'a, Result<(), Error>> {
-        let message = format!("Palette itself replaces the servers of {cluster}");
-        Box::pin(async move { Err(Error::refused("E_UNSUPPORTED", message)) })
-    }
-
-    fn hold<'a>(
-        &'a self,
-        _: &'a str,
-        _: &'a str,
-        _: Option<&'a str>,
-    ) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(async { Ok(()) })
+    async fn hold(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
+        Ok(())
     }
 }

@@ -145,7 +145,7 @@ impl AnyDriver {
                 }
                 Asked::CheckManifests(written) => {
                     let cluster = written.cluster()?;
-                    json(&check(pools()?.maas(), &cluster, &cluster.positions).await)
+                    json(&check(&pools()?.maas, &cluster, &cluster.positions).await)
                 }
             }
         })

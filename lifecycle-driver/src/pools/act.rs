@@ -1,25 +1,24 @@
 //! The engine's actions, carried out on MAAS.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 use lifecycle_core::spec::MachinePool;
-use lifecycle_core::{Action, Erase, RecordField, Verb};
+use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
 use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerOnOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::marks::{
-    self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE, REVISION, STARTED, TESTED,
+    self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE, OURS, REVISION, STARTED, TESTED,
 };
+use super::poll::Poll;
 use super::refusals::is_refused_machine;
 use super::seen::Seen;
 use super::template::Template;
 use super::whose::{Origin, is_same_node, node_name};
 use crate::facts::maas::images;
-use crate::operation::Reporter;
+use crate::tolerated::if_found;
 use crate::{IN_MAINTENANCE, Problem};
 
 /// Somebody else was faster, or MAAS cannot do it now: the next poll shows what is to do then.
@@ -49,10 +48,9 @@ impl PoolDriver {
         let problems = missing.map(|(index, pool)| {
             let path = format!("/pools/{index}/image");
             let message = format!("MAAS has no image {}", pool.image);
-            let mut problem = Problem::new(lifecycle_core::Code::NotFound, &path, message)
-                .hint(format!("there is: {}", names.join(", ")));
-            problem.position = file.positions.locate(&path);
-            problem
+            let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
+            let problem = problem.hint(format!("there is: {}", names.join(", ")));
+            problem.located(&file.positions)
         });
         Ok(problems.collect())
     }
@@ -89,172 +87,6 @@ impl PoolDriver {
         Ok(Cow::Owned(file))
     }
 
-    /// Carries one action out under its guard, which was looked at before. What another machine or a later look may cure is told, not returned.
-    pub(super) async fn act(
-        &self,
-        action: &Action,
-        seen: &Seen,
-        templates: &BTreeMap<String, Template>,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        // Boxed, since an operation would else hold all of them at once, also on the stack of builds that are not optimised.
-        let done = Box::pin(self.try_to(action, seen, templates, kept, report)).await;
-        match done {
-            Err(error) if may_pass(&error) || is_refused_machine(&action.verb, &error) => {
-                if let Verb::Release { system_id, .. } = &action.verb
-                    && let Some(machine) = seen.machine(system_id)
-                {
-                    kept.was_given_back(machine, Some(&error), report);
-                    return Ok(());
-                }
-                if let Verb::Deploy { system_id, .. } = &action.verb {
-                    kept.refused(system_id, &error);
-                }
-                kept.warn(Problem::of_error(&error), report);
-                Ok(())
-            }
-            done => done,
-        }
-    }
-
-    async fn try_to(
-        &self,
-        action: &Action,
-        seen: &Seen,
-        templates: &BTreeMap<String, Template>,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let template = action.pool().and_then(|pool| templates.get(pool));
-        let of_node = |node: &str| {
-            let mut ours = seen.ours();
-            let found = ours.find(|(_, owner)| owner.node.as_deref() == Some(node));
-            found.map(|(machine, _)| machine)
-        };
-        match &action.verb {
-            Verb::Allocate { system_id, .. } => match seen.machine(system_id) {
-                Some(machine) => Box::pin(self.take(action, machine, template, kept, report)).await,
-                None => Ok(()),
-            },
-            Verb::Deploy { system_id, .. } => match seen.machine(system_id).zip(template) {
-                Some((machine, template)) => {
-                    Box::pin(self.deploy(seen, machine, template, report)).await
-                }
-                None => Ok(()),
-            },
-            Verb::Record {
-                field, node, value, ..
-            } => match (field, node) {
-                (RecordField::JoinedMs, Some(node)) => match of_node(node) {
-                    Some(machine) => {
-                        self.write(seen, machine, vec![(JOINED, value.to_string())])
-                            .await
-                    }
-                    None => Ok(()),
-                },
-                (RecordField::ProvisionedMs, _) => {
-                    kept.record.provisioned_ms = Some(*value);
-                    for (machine, _) in seen.ours() {
-                        self.write(seen, machine, vec![(COMPLETE, value.to_string())])
-                            .await?;
-                    }
-                    Ok(())
-                }
-                (RecordField::UpdateStartedMs, _) => {
-                    kept.record.update_started_ms = Some(*value);
-                    Ok(())
-                }
-                _ => Ok(()),
-            },
-            Verb::Drain { node, .. } => match of_node(node) {
-                Some(machine) => {
-                    self.check_return(machine, template).await?;
-                    self.let_go(seen, machine, kept, report).await.map(drop)
-                }
-                None => Ok(()),
-            },
-            Verb::CancelDrain { node } => match of_node(node) {
-                Some(machine) => self.keep_after_all(seen, machine, kept, report).await,
-                None => Ok(()),
-            },
-            Verb::Release { system_id, erase } => match seen.machine(system_id) {
-                Some(machine) => {
-                    let given = template.map(|template| (template, *erase));
-                    Box::pin(self.give_away(seen, machine, given, kept, report)).await
-                }
-                None => Ok(()),
-            },
-            Verb::PowerOn { node } => match of_node(node) {
-                Some(machine) if self.still_ours(seen, machine).await?.is_some() => {
-                    let machine = self.maas.machine(&machine.system_id);
-                    machine.power_on(&PowerOnOptions::new()).await.map(drop)
-                }
-                _ => Ok(()),
-            },
-            Verb::DeleteNodeObject { node } => match &seen.workers {
-                Some(workers) => workers.delete(node).await,
-                None => Ok(()),
-            },
-            // Workers have nothing of these.
-            _ => Ok(()),
-        }
-    }
-
-    /// Allocates a free machine, which is the lock, and writes on it whose it is.
-    async fn take(
-        &self,
-        action: &Action,
-        machine: &Machine,
-        template: Option<&Template>,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let (cluster, pool) = (action.cluster(), action.pool());
-        let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
-        let system_id = &machine.system_id;
-        let node = node_name(pool, system_id);
-        let mut marks = vec![
-            (NODE, format!("{cluster}/{pool}/{node}")),
-            (CREATED, report.now_ms().to_string()),
-            // Of an earlier time.
-            (TESTED, String::new()),
-        ];
-        marks.extend(kept.signature(report));
-        let agreed = self.bounds.agreed.as_ref();
-        marks.extend(agreed.map(|agreed| (AGREED, agreed.id.clone())));
-        match template.map(|template| template.erase) {
-            Some(Erase::Quick) => marks.push((ERASE, "quick".to_owned())),
-            Some(Erase::Secure) => marks.push((ERASE, "secure".to_owned())),
-            Some(Erase::None) | None => {}
-        }
-        // MAAS forgets disks only while the machine is Ready. Whoever allocates it then is the one who installs it.
-        let forgotten = match template.and_then(Template::keeps) {
-            Some(keeps) => Some(self.forget_kept_disks(system_id, keeps).await?),
-            None => None,
-        };
-        let agent_name = marks::agent_name(cluster);
-        let options = AllocateOptions::new()
-            .system_id([system_id.clone()])
-            .agent_name(&*agent_name);
-        let allocated = self.gate().allocate(&options).await;
-        if let Err(error) = allocated
-            && !self.is_taken(system_id, agent_name.clone(), &error).await?
-        {
-            return Err(match &forgotten {
-                Some(disks) => self.give_disks_back(disks, &agent_name, error).await,
-                None => error,
-            });
-        }
-        let tag = template.and_then(|template| template.member.as_ref());
-        if tag.is_some_and(|tag| !machine.tag_names.contains(tag)) {
-            marks.push((NEW, "yes".to_owned()));
-        }
-        let complete = kept.record.provisioned_ms;
-        marks.extend(complete.map(|at| (COMPLETE, at.to_string())));
-        self.mark(system_id, marks).await
-    }
-
     /// Whether a machine was allocated although the answer was lost. Somebody else may have been faster, also a program with the same pools.
     async fn is_taken(
         &self,
@@ -268,48 +100,9 @@ impl PoolDriver {
         let filter = MachineFilter::new()
             .system_id([system_id.to_owned()])
             .agent_name([agent_name]);
-        let found = self.maas.machines().list(&filter).await?.complete()?;
+        let found = self.machines(&filter).await?;
         let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE);
         Ok(found.iter().any(|machine| !is_marked(machine)))
-    }
-
-    /// Deploys an allocated machine, and notes what it is made from once MAAS has agreed: another program may install it from another document.
-    async fn deploy(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-        template: &Template,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        // If it is not allocated any more, another program has begun.
-        let is_allocated = |now: &Machine| now.status == NodeStatus::Allocated;
-        let now = self.still_ours(seen, machine).await?.filter(is_allocated);
-        let Some(now) = now else { return Ok(()) };
-        if !self.may_install(&now, template, report).await? {
-            return Ok(());
-        }
-        report.begin(format!("deploying {}", now.hostname)).await;
-        // Whoever hears that may take long, and somebody else the machine.
-        let now = self.still_ours(seen, machine).await?.filter(is_allocated);
-        let Some(now) = now else { return Ok(()) };
-        self.prepare(&now, template).await?;
-        let origin = Origin {
-            node: now
-                .workload_annotations
-                .get(NODE)
-                .cloned()
-                .unwrap_or_default(),
-            revision: template.revision.clone(),
-        };
-        // Should it be given back at this very moment, MAAS takes it anew: then for these pools, and they find it.
-        let options = template
-            .deployment()
-            .agent_name(marks::agent_name(&seen.name))
-            .comment(origin.comment());
-        self.gate().deploy(&now, &options).await?;
-        let now = self.clock.now().as_millisecond();
-        let marks = vec![(REVISION, origin.revision), (STARTED, now.to_string())];
-        self.mark(&machine.system_id, marks).await
     }
 
     /// The machine as it is now, if it is still held for the same node as when it was seen: others use the same key of MAAS.
@@ -319,13 +112,10 @@ impl PoolDriver {
         machine: &Machine,
     ) -> Result<Option<Machine>, Error> {
         let system_id = &machine.system_id;
-        let now = match self.maas.machine(system_id).get().await {
-            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
-            now => now?,
-        };
-        if !is_same_node(machine, &now) {
+        let now = if_found(self.maas.machine(system_id).get().await)?;
+        let Some(now) = now.filter(|now| is_same_node(machine, now)) else {
             return Ok(None);
-        }
+        };
         if now.workload_annotations.contains_key(NODE) {
             return Ok(Some(now));
         }
@@ -333,8 +123,7 @@ impl PoolDriver {
         let filter = MachineFilter::new()
             .system_id([system_id.clone()])
             .agent_name([marks::agent_name(&seen.name)]);
-        let found = self.maas.machines().list(&filter).await?.complete()?;
-        Ok(found.into_iter().next())
+        Ok(self.machines(&filter).await?.into_iter().next())
     }
 
     /// Writes on a machine unless it has changed hands since it was seen. A locked one takes no notes, and is left as it is.
@@ -363,5 +152,194 @@ impl PoolDriver {
             .set_workload_annotations(&marks.collect())
             .await
             .map(drop)
+    }
+
+    /// Takes all notes of pools off a machine that leaves them without a release.
+    pub(super) async fn remove_notes(&self, machine: &Machine) -> Result<(), Error> {
+        let keys = machine.workload_annotations.keys();
+        let ours = keys.filter(|key| key.starts_with(OURS));
+        let emptied = ours.map(|key| (&**key, String::new())).collect();
+        self.mark(&machine.system_id, emptied).await
+    }
+}
+
+impl Poll<'_> {
+    /// Carries one action out under its guard, which was looked at before. What another machine or a later look may cure is told, not returned.
+    pub(super) async fn act(&mut self, action: &Action) -> Result<(), Error> {
+        // Boxed, since an operation would else hold all of them at once, also on the stack of builds that are not optimised.
+        let done = Box::pin(self.try_to(action)).await;
+        match done {
+            Err(error) if may_pass(&error) || is_refused_machine(&action.verb, &error) => {
+                if let Verb::Release { system_id, .. } = &action.verb
+                    && let Some(machine) = self.seen.machine(system_id)
+                {
+                    self.kept.was_given_back(machine, Some(&error), self.report);
+                    return Ok(());
+                }
+                if let Verb::Deploy { system_id, .. } = &action.verb {
+                    self.kept.refused(system_id, &error);
+                }
+                self.kept.warn(Problem::of_error(&error), self.report);
+                Ok(())
+            }
+            done => done,
+        }
+    }
+
+    async fn try_to(&mut self, action: &Action) -> Result<(), Error> {
+        let (driver, seen) = (self.driver, self.seen);
+        let template = action.pool().and_then(|pool| self.goal.templates.get(pool));
+        match (&action.verb, seen.target_of(action)) {
+            (Verb::Allocate { .. }, Some(machine)) => {
+                Box::pin(self.take(action, machine, template)).await
+            }
+            (Verb::Deploy { .. }, Some(machine)) => match template {
+                Some(template) => Box::pin(self.deploy(machine, template)).await,
+                None => Ok(()),
+            },
+            (
+                Verb::Record {
+                    field, node, value, ..
+                },
+                _,
+            ) => self.record(field, node.as_deref(), *value).await,
+            (Verb::Drain { .. }, Some(machine)) => {
+                driver.check_return(machine, template).await?;
+                self.let_go(machine).await.map(drop)
+            }
+            (Verb::CancelDrain { .. }, Some(machine)) => self.keep_after_all(machine).await,
+            (Verb::Release { erase, .. }, Some(machine)) => {
+                let given = template.map(|template| (template, *erase));
+                Box::pin(self.give_away(machine, given)).await
+            }
+            (Verb::PowerOn { .. }, Some(machine)) => {
+                if driver.still_ours(seen, machine).await?.is_some() {
+                    let machine = driver.maas.machine(&machine.system_id);
+                    machine.power_on(&PowerOnOptions::new()).await?;
+                }
+                Ok(())
+            }
+            (Verb::DeleteNodeObject { node }, _) => match &seen.workers {
+                Some(workers) => workers.delete(node).await,
+                None => Ok(()),
+            },
+            // Workers have nothing of the other actions, and a machine that is gone needs nothing.
+            _ => Ok(()),
+        }
+    }
+
+    /// Notes a moment that the engine wants to know later.
+    async fn record(
+        &mut self,
+        field: &RecordField,
+        node: Option<&str>,
+        at_ms: Millis,
+    ) -> Result<(), Error> {
+        match field {
+            RecordField::JoinedMs => {
+                if let Some(machine) = node.and_then(|node| self.seen.machine_of(node)) {
+                    let marks = vec![(JOINED, at_ms.to_string())];
+                    self.driver.write(self.seen, machine, marks).await?;
+                }
+            }
+            RecordField::ProvisionedMs => {
+                self.kept.record.provisioned_ms = Some(at_ms);
+                for machine in self.seen.held_machines() {
+                    let marks = vec![(COMPLETE, at_ms.to_string())];
+                    self.driver.write(self.seen, machine, marks).await?;
+                }
+            }
+            RecordField::UpdateStartedMs => self.kept.record.update_started_ms = Some(at_ms),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Allocates a free machine, which is the lock, and writes on it whose it is.
+    async fn take(
+        &mut self,
+        action: &Action,
+        machine: &Machine,
+        template: Option<&Template>,
+    ) -> Result<(), Error> {
+        let (driver, report) = (self.driver, self.report);
+        let (cluster, pool) = (action.cluster(), action.pool());
+        let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
+        let system_id = &machine.system_id;
+        let node = node_name(pool, system_id);
+        let mut marks = vec![
+            (NODE, format!("{cluster}/{pool}/{node}")),
+            (CREATED, report.now_ms().to_string()),
+            // Of an earlier time.
+            (TESTED, String::new()),
+        ];
+        marks.extend(self.kept.signature(report));
+        let agreed = driver.bounds.agreed.as_ref();
+        marks.extend(agreed.map(|agreed| (AGREED, agreed.id.clone())));
+        match template.map(|template| template.erase) {
+            Some(Erase::Quick) => marks.push((ERASE, "quick".to_owned())),
+            Some(Erase::Secure) => marks.push((ERASE, "secure".to_owned())),
+            Some(Erase::None) | None => {}
+        }
+        // MAAS forgets disks only while the machine is Ready. Whoever allocates it then is the one who installs it.
+        let forgotten = match template.and_then(Template::keeps) {
+            Some(keeps) => Some(driver.forget_kept_disks(system_id, keeps).await?),
+            None => None,
+        };
+        let agent_name = marks::agent_name(cluster);
+        let options = AllocateOptions::new()
+            .system_id([system_id.clone()])
+            .agent_name(&*agent_name);
+        let allocated = driver.gate().allocate(&options).await;
+        if let Err(error) = allocated
+            && !driver
+                .is_taken(system_id, agent_name.clone(), &error)
+                .await?
+        {
+            return Err(match &forgotten {
+                Some(disks) => driver.give_disks_back(disks, &agent_name, error).await,
+                None => error,
+            });
+        }
+        let tag = template.and_then(|template| template.member.as_ref());
+        if tag.is_some_and(|tag| !machine.tag_names.contains(tag)) {
+            marks.push((NEW, "yes".to_owned()));
+        }
+        let complete = self.kept.record.provisioned_ms;
+        marks.extend(complete.map(|at| (COMPLETE, at.to_string())));
+        driver.mark(system_id, marks).await
+    }
+
+    /// Deploys an allocated machine, and notes what it is made from once MAAS has agreed: another program may install it from another document.
+    async fn deploy(&mut self, machine: &Machine, template: &Template) -> Result<(), Error> {
+        let (driver, seen) = (self.driver, self.seen);
+        // If it is not allocated any more, another program has begun.
+        let is_allocated = |now: &Machine| now.status == NodeStatus::Allocated;
+        let now = driver.still_ours(seen, machine).await?.filter(is_allocated);
+        let Some(now) = now else { return Ok(()) };
+        if !self.may_install(&now, template).await? {
+            return Ok(());
+        }
+        self.report
+            .begin(format!("deploying {}", now.hostname))
+            .await;
+        // Whoever hears that may take long, and somebody else the machine.
+        let now = driver.still_ours(seen, machine).await?.filter(is_allocated);
+        let Some(now) = now else { return Ok(()) };
+        driver.prepare(&now, template).await?;
+        let node = now.workload_annotations.get(NODE);
+        let origin = Origin {
+            node: node.cloned().unwrap_or_default(),
+            revision: template.revision.clone(),
+        };
+        // Should it be given back at this very moment, MAAS takes it anew: then for these pools, and they find it.
+        let options = template
+            .deployment()
+            .agent_name(marks::agent_name(&seen.name))
+            .comment(origin.comment());
+        driver.gate().deploy(&now, &options).await?;
+        let started = driver.now_ms().to_string();
+        let marks = vec![(REVISION, origin.revision), (STARTED, started)];
+        driver.mark(&machine.system_id, marks).await
     }
 }

@@ -255,7 +255,8 @@ impl BetweenPolls {
     }
 }
 
-fn share(done: u32, total: u32) -> (u8, u32, u32) {
+/// As progress: percent, what is done, and how much there is.
+pub(super) fn share(done: u32, total: u32) -> (u8, u32, u32) {
     let percent = done.saturating_mul(100) / total.max(1);
     (u8::try_from(percent).unwrap_or(100), done, total)
 }

@@ -13,7 +13,7 @@ use sdk_transport::Error;
 
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
-use super::kept_disks::{Keeps, choose, note_of};
+use super::kept_disks::{Keeps, choose};
 use super::marks::{self, LEAVING, REMOVED, REVISION};
 use super::members;
 use super::seen::Seen;
@@ -65,8 +65,7 @@ impl<'a> Wanted<'a> {
             tag: &self.tag,
             disks: &self.pool.keep_disks,
         };
-        let note = note_of(machine, self.comment.as_deref()?, keeps);
-        let error = choose(machine, keeps, note.as_ref()).err()?;
+        let error = choose(machine, keeps, self.comment.as_deref()?).err()?;
         Some(match error.hint() {
             Some(hint) => format!("{} ({hint})", error.message()),
             None => error.message().to_owned(),

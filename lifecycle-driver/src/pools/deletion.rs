@@ -1,11 +1,10 @@
 //! Pools are given back, whole.
 
-use std::collections::BTreeSet;
 use std::fmt;
 
 use call_definitions::plain;
 use futures_util::future::BoxFuture;
-use lifecycle_core::{ClusterSpec, PoolSpec, duration_text};
+use lifecycle_core::duration_text;
 use sdk_transport::{Error, ErrorKind};
 
 use super::between_polls::BetweenPolls;
@@ -86,7 +85,7 @@ impl PoolDriver {
     ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
         Box::pin(async move {
             let seen = Seen::look(self, name, None).await?;
-            let mut blockers = match seen.held(name).and_then(|_| seen.check_maintenance()) {
+            let mut blockers = match seen.held().and_then(|_| seen.check_maintenance()) {
                 Ok(()) => Vec::new(),
                 Err(error) => vec![Problem::of_error(&error)],
             };
@@ -123,10 +122,7 @@ impl PoolDriver {
         let needed = self.to_delete(&seen).sealed();
         self.bounds.check(&needed, needed.machines_lost(), None)?;
         let unagreed = Unagreed::compare(self.bounds.agreed.as_deref(), &needed, &seen);
-        let mut spec = ClusterSpec::new(name);
-        let pools = seen.ours().filter_map(|(_, owner)| owner.pool.as_ref());
-        let pools: BTreeSet<String> = pools.cloned().collect();
-        spec.workers = pools.iter().map(|pool| PoolSpec::worker(pool, 0)).collect();
+        let mut spec = seen.empty_pools();
         spec.delete_requested_ms = Some(began);
         report
             .begin(format!("giving back the machines of {name}"))
@@ -158,7 +154,7 @@ impl PoolDriver {
     /// [`NotFound`](ErrorKind::NotFound) if there is nothing of these pools, [`StateConflict`](ErrorKind::StateConflict) if somebody works on one.
     async fn to_release(&self, seen: &Seen) -> Result<Option<Vec<String>>, Error> {
         let name = &seen.name;
-        let machines = match seen.held(name) {
+        let machines = match seen.held() {
             Err(_) if self.forget(name).await? => return Ok(None),
             held => held?,
         };
@@ -177,18 +173,11 @@ impl PoolDriver {
         let Some(machines) = self.to_release(&seen).await? else {
             return Ok(ReleasedPools::left_over(name));
         };
-        let emptied = self
-            .carry_out(file, Purpose::Delete, report)
-            .await
-            .map_err(|error| {
-                if error.code() == STUCK {
-                    error.with_hint(
-                        "the same call goes on once what runs on them can move or has ended",
-                    )
-                } else {
-                    error
-                }
-            })?;
+        let hint = "the same call goes on once what runs on them can move or has ended";
+        let emptied = match self.carry_out(file, Purpose::Delete, report).await {
+            Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
+            emptied => emptied?,
+        };
         self.forget(name).await?;
         Ok(ReleasedPools {
             name: emptied.name,
@@ -210,10 +199,10 @@ impl ReleasedPools {
 
 impl Seen {
     /// The host names of all machines of these pools.
-    pub(super) fn held(&self, name: &str) -> Result<Vec<String>, Error> {
+    pub(super) fn held(&self) -> Result<Vec<String>, Error> {
         let machines: Vec<String> = self.ours().map(|(it, _)| it.hostname.clone()).collect();
         if machines.is_empty() {
-            let message = format!("no machine belongs to {name}");
+            let message = format!("no machine belongs to {}", self.name);
             return Err(Error::new(ErrorKind::NotFound, message)
                 .with_hint("look at the name in the document, and at whose key of MAAS this is"));
         }

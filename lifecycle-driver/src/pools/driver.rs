@@ -1,7 +1,7 @@
 //! The driver of pools: its client, its clock, and what a program has it call.
 
-use lifecycle_core::{Policy, StepTime, Timings};
-use maas_client::Client;
+use lifecycle_core::{Millis, Policy, StepTime, Timings};
+use maas_client::{Client, Machine, MachineFilter};
 use sdk_transport::{Clock, Error};
 
 use super::hooks::{Hook, Hooks, hook_setters};
@@ -13,7 +13,7 @@ use crate::{NodeSeen, WatchOptions};
 /// Cheap to clone. It keeps nothing between calls: what it knows it reads from MAAS.
 #[derive(Clone, Debug)]
 pub struct PoolDriver {
-    pub(super) maas: Client,
+    pub(crate) maas: Client,
     pub(super) clock: Clock,
     pub(super) policy: Policy,
     pub(crate) watch: WatchOptions,
@@ -22,8 +22,13 @@ pub struct PoolDriver {
 }
 
 impl PoolDriver {
-    pub(crate) fn maas(&self) -> &Client {
-        &self.maas
+    pub(super) fn now_ms(&self) -> Millis {
+        self.clock.now().as_millisecond()
+    }
+
+    /// All machines that a filter finds.
+    pub(super) async fn machines(&self, filter: &MachineFilter) -> Result<Vec<Machine>, Error> {
+        self.maas.machines().list(filter).await?.complete()
     }
 
     /// A driver over a client of MAAS, whose clock it takes.

@@ -4,12 +4,9 @@ use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
-use super::goal::PoolsGoal;
-use super::seen::Seen;
+use super::poll::Poll;
 use super::template::Template;
-use crate::operation::Reporter;
 
 /// The field of a pool for which only an administrator's key will do.
 pub(super) fn needs_administrator(pool: &MachinePool) -> Option<&'static str> {
@@ -39,28 +36,6 @@ impl PoolDriver {
         self.check_rights(document).await
     }
 
-    /// At each poll.
-    pub(super) async fn tend_machines(
-        &self,
-        goal: &PoolsGoal,
-        seen: &Seen,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        self.set_failed_aside(seen, kept, report).await?;
-        Box::pin(self.tend_silent(goal, seen, kept, report)).await
-    }
-
-    /// Before an allocated machine is installed: whether it may be now. Otherwise something else has begun, or goes on.
-    pub(super) async fn may_install(
-        &self,
-        machine: &Machine,
-        template: &Template,
-        report: &Reporter,
-    ) -> Result<bool, Error> {
-        self.is_tested(machine, template, report).await
-    }
-
     /// Right before its installation: nothing is written to its disks yet.
     pub(super) async fn prepare(
         &self,
@@ -77,5 +52,22 @@ impl PoolDriver {
             Some(keeps) => self.check_kept_disks(machine, keeps).await,
             None => Ok(()),
         }
+    }
+}
+
+impl Poll<'_> {
+    /// At each poll.
+    pub(super) async fn tend_machines(&mut self) -> Result<(), Error> {
+        self.set_failed_aside().await?;
+        Box::pin(self.tend_silent()).await
+    }
+
+    /// Before an allocated machine is installed: whether it may be now. Otherwise something else has begun, or goes on.
+    pub(super) async fn may_install(
+        &mut self,
+        machine: &Machine,
+        template: &Template,
+    ) -> Result<bool, Error> {
+        self.is_tested(machine, template).await
     }
 }

@@ -88,15 +88,11 @@ impl PoolsFile {
     pub(super) fn check(&self) -> Result<(), Error> {
         let findings = self.document.check().into_iter();
         let errors = findings.filter(|finding| finding.severity == Severity::Error);
-        let problems: Vec<Problem> = errors
-            .map(|finding| {
-                let position = self.positions.locate(&finding.path);
-                Problem {
-                    position,
-                    ..finding.into()
-                }
-            })
-            .collect();
+        let problems = errors.map(|finding| Problem {
+            position: self.positions.locate(&finding.path),
+            ..finding.into()
+        });
+        let problems: Vec<Problem> = problems.collect();
         if problems.is_empty() {
             return Ok(());
         }

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Action, Code, Plan, Severity};
+use lifecycle_core::{Code, Plan, Severity};
 use maas_client::user_data_problems;
 use sdk_transport::Error;
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use crate::Problem;
+use crate::turnover::does;
 
 /// What a text begins with that is meant for cloud-init alone. Images of other systems may have programs that read something else.
 const FOR_CLOUD_INIT: &str = "#cloud-config";
@@ -25,10 +26,8 @@ pub(super) fn left_out(
         let Some(text) = texts.get(&pool.name) else {
             continue;
         };
-        let installs =
-            |action: &Action| action.verb.name() == "deploy" && action.pool() == Some(&*pool.name);
-        let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
-        let is_fatal = text.trim_start().starts_with(FOR_CLOUD_INIT) && actions.any(installs);
+        let is_installed = does(plan, "deploy", &pool.name);
+        let is_fatal = text.trim_start().starts_with(FOR_CLOUD_INIT) && is_installed;
         let path = format!("/pools/{index}/user_data");
         problems.extend(user_data_problems(text).into_iter().map(|what| {
             let message = format!("`user_data` of {} {what}", pool.name);

@@ -4,22 +4,25 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Action, Plan, Verb};
 use maas_client::{
-    AllocateOptions, Client, DeployOptions, Machine, NodeStatus, PowerOffOptions, ReleaseOptions,
-    TestOptions,
+    AllocateOptions, Client, DeployOptions, Machine, MachineHandle, NodeStatus, PowerOffOptions,
+    ReleaseOptions, TestOptions,
 };
 use sdk_transport::Error;
 
 use super::driver::PoolDriver;
 use super::marks::{AGREED, CREATED, JOINED, LEAVING, NODE, moment};
 use super::seen::{RETURNING, Seen};
-use crate::agreement::{Agreement, Bounds, Lost, Place, plan_changed};
+use crate::agreement::{Agreement, Lost, Place, plan_changed};
 use crate::{ResourceKind, agreement};
 
 impl PoolDriver {
     agreement::bounds_setters!();
 
     pub(super) fn gate(&self) -> Gate<'_> {
-        Gate::new(&self.maas, &self.bounds)
+        Gate {
+            maas: &self.maas,
+            agreed: self.bounds.agreed.as_deref(),
+        }
     }
 
     pub(super) fn place(&self) -> Place {
@@ -35,14 +38,7 @@ pub(super) struct Gate<'a> {
 }
 
 #[expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
-impl<'a> Gate<'a> {
-    fn new(maas: &'a Client, bounds: &'a Bounds) -> Self {
-        Self {
-            maas,
-            agreed: bounds.agreed.as_deref(),
-        }
-    }
-
+impl Gate<'_> {
     /// Whether a machine may be installed, given back or switched off: it is named, or was taken under the same agreement.
     pub(super) fn covers(&self, machine: &Machine) -> bool {
         let Some(agreed) = self.agreed else {
@@ -54,13 +50,14 @@ impl<'a> Gate<'a> {
         is_nameless || is_taken_under(machine, agreed) || agreed.names(&as_lost(machine, None))
     }
 
-    fn check(&self, machine: &Machine) -> Result<(), Error> {
+    /// The calls for a machine, if it is covered.
+    fn handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
         match self.agreed {
             Some(agreed) if !self.covers(machine) => {
                 let more = [as_lost(machine, None).would_go()];
                 Err(plan_changed(&agreed.name, &more, "it stays as it is"))
             }
-            _ => Ok(()),
+            _ => Ok(self.maas.machine(&machine.system_id)),
         }
     }
 
@@ -74,8 +71,7 @@ impl<'a> Gate<'a> {
         machine: &Machine,
         options: &DeployOptions,
     ) -> Result<Machine, Error> {
-        self.check(machine)?;
-        self.maas.machine(&machine.system_id).deploy(options).await
+        self.handle(machine)?.deploy(options).await
     }
 
     pub(super) async fn release(
@@ -83,8 +79,7 @@ impl<'a> Gate<'a> {
         machine: &Machine,
         options: &ReleaseOptions,
     ) -> Result<Machine, Error> {
-        self.check(machine)?;
-        self.maas.machine(&machine.system_id).release(options).await
+        self.handle(machine)?.release(options).await
     }
 
     pub(super) async fn test(
@@ -92,8 +87,7 @@ impl<'a> Gate<'a> {
         machine: &Machine,
         options: &TestOptions,
     ) -> Result<Machine, Error> {
-        self.check(machine)?;
-        self.maas.machine(&machine.system_id).test(options).await
+        self.handle(machine)?.test(options).await
     }
 
     pub(super) async fn power_off(
@@ -101,15 +95,11 @@ impl<'a> Gate<'a> {
         machine: &Machine,
         options: &PowerOffOptions,
     ) -> Result<Option<Machine>, Error> {
-        self.check(machine)?;
-        let handle = self.maas.machine(&machine.system_id);
-        handle.power_off(options).await
+        self.handle(machine)?.power_off(options).await
     }
 
     pub(super) async fn mark_broken(&self, machine: &Machine, why: &str) -> Result<Machine, Error> {
-        self.check(machine)?;
-        let handle = self.maas.machine(&machine.system_id);
-        handle.mark_broken(Some(why)).await
+        self.handle(machine)?.mark_broken(Some(why)).await
     }
 }
 
@@ -223,17 +213,9 @@ impl Unagreed {
         let Some(agreed) = gate.agreed else {
             return;
         };
-        let of_node = |node: &str| {
-            let mut ours = seen.ours();
-            let found = ours.find(|(_, owner)| owner.node.as_deref() == Some(node));
-            found.map(|(machine, _)| machine)
-        };
-        let meant = |action: &Action| match &action.verb {
-            Verb::Deploy { system_id, .. } | Verb::Release { system_id, .. } => {
-                seen.machine(system_id)
-            }
-            Verb::Drain { node, .. } => of_node(node),
-            _ => None,
+        let meant = |action: &Action| {
+            let costs = matches!(action.verb.name(), "deploy" | "release" | "drain");
+            seen.target_of(action).filter(|_| costs)
         };
         let leaving = actions.iter().filter(|it| it.verb.name() == "release");
         let leaving = leaving.filter_map(|it| it.verb.system_id());
@@ -288,13 +270,8 @@ impl Unagreed {
 
     /// Why an operation ends that has nothing left to finish.
     pub(super) fn changed(&self, name: &str) -> Option<Error> {
-        let mut more = self.before.clone();
-        more.extend(
-            self.now
-                .iter()
-                .filter(|it| !self.before.contains(it))
-                .cloned(),
-        );
+        let new = self.now.iter().filter(|it| !self.before.contains(it));
+        let more: Vec<String> = self.before.iter().chain(new).cloned().collect();
         let then = match self.has_acted {
             true => "what was begun is finished",
             false => "nothing was changed",

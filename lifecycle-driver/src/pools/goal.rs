@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{ClusterSpec, Rev};
+use lifecycle_core::{ClusterSpec, Owner, Rev};
 use sdk_transport::Error;
 
 use super::file::{PoolsFile, SaidSizes};
@@ -55,6 +55,11 @@ impl PoolsGoal {
             }
         }
         spec
+    }
+
+    /// What the machines are made from that belong to the same pool as this one.
+    pub(super) fn template_of(&self, owner: &Owner) -> Option<&Template> {
+        self.templates.get(owner.pool.as_ref()?)
     }
 
     /// Machines that no document describes here.

@@ -16,6 +16,7 @@ use super::disk_notes::{DiskNote, KeptDisk, note_in, notes_in, with_note, withou
 use super::driver::PoolDriver;
 use super::marks::POOL_COMMENT;
 use super::template::Template;
+use crate::tolerated::{if_found, tolerate};
 
 /// So often a note is written again that another program has overwritten.
 const MOST_WRITES: u32 = 10;
@@ -39,14 +40,13 @@ pub(super) struct Chosen {
 }
 
 /// Which disks of a machine a pool keeps, from what MAAS shows of the machine and what was noted when they were first kept.
+/// `comment` is that of the pool's tag.
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if the machine has no such disk, cannot do without it, or nobody can tell which one it is.
-pub(super) fn choose(
-    machine: &Machine,
-    keeps: Keeps<'_>,
-    note: Option<&DiskNote>,
-) -> Result<Chosen, Error> {
+pub(super) fn choose(machine: &Machine, keeps: Keeps<'_>, comment: &str) -> Result<Chosen, Error> {
+    let note = note_of(machine, comment, keeps);
+    let note = note.as_ref();
     let disks = &machine.physicalblockdevice_set;
     let is_member = machine.tag_names.iter().any(|tag| tag == keeps.tag);
     let mut chosen = Chosen {
@@ -213,10 +213,10 @@ impl PoolDriver {
             let message = format!("{} is {} by now", machine.hostname, machine.status_name);
             return Err(Error::new(ErrorKind::StateConflict, message));
         }
-        let comment = self.comment_of(keeps.tag).await?.unwrap_or_default();
+        let chosen = self.kept_disks_of(&machine, keeps).await?;
         // The next poll leaves a machine out that is not for this pool.
-        let chosen = choose(&machine, keeps, note_of(&machine, &comment, keeps).as_ref())
-            .map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
+        let chosen =
+            chosen.map_err(|error| Error::new(ErrorKind::StateConflict, error.message()))?;
         self.write_note(&chosen.note).await?;
         let description = without_note(&machine.description, keeps.tag, system_id);
         if description != machine.description {
@@ -267,12 +267,11 @@ impl PoolDriver {
         machine: &Machine,
         keeps: Keeps<'_>,
     ) -> Result<(), Error> {
-        let comment = self.comment_of(keeps.tag).await?.unwrap_or_default();
         let would_clear = |what: &str| {
             let message = format!("`keep_disks`: {} is not deployed: {what}", machine.hostname);
             Error::new(ErrorKind::StateConflict, message)
         };
-        let chosen = choose(machine, keeps, note_of(machine, &comment, keeps).as_ref());
+        let chosen = self.kept_disks_of(machine, keeps).await?;
         let chosen = chosen.map_err(|error| would_clear(error.message()))?;
         if chosen.listed.is_empty() {
             return Ok(());
@@ -283,14 +282,23 @@ impl PoolDriver {
         )))
     }
 
+    /// Which disks of a machine a pool keeps, as its tag says now; inside, why [`choose`] finds none.
+    pub(super) async fn kept_disks_of(
+        &self,
+        machine: &Machine,
+        keeps: Keeps<'_>,
+    ) -> Result<Result<Chosen, Error>, Error> {
+        let comment = self.comment_of(keeps.tag).await?.unwrap_or_default();
+        Ok(choose(machine, keeps, &comment))
+    }
+
     /// Before a tag is deleted, what it says of disks is written into the descriptions of the machines, which last.
     pub(super) async fn move_notes(&self, tag: &str) -> Result<(), Error> {
         let comment = self.comment_of(tag).await?.unwrap_or_default();
         for note in notes_in(&comment).iter().filter(|note| note.pool == tag) {
             let handle = self.maas.machine(&note.machine);
-            let machine = match handle.get().await {
-                Err(error) if error.kind() == ErrorKind::NotFound => continue,
-                machine => machine?,
+            let Some(machine) = if_found(handle.get().await)? else {
+                continue;
             };
             let description = with_note(&machine.description, note);
             if description != machine.description {
@@ -303,10 +311,8 @@ impl PoolDriver {
 
     /// The comment of a tag, if there is one.
     pub(super) async fn comment_of(&self, tag: &str) -> Result<Option<String>, Error> {
-        match self.maas.tags().get(tag).await {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            found => Ok(Some(found?.comment)),
-        }
+        let found = if_found(self.maas.tags().get(tag).await)?;
+        Ok(found.map(|tag| tag.comment))
     }
 
     /// Writes a note into the comment of its tag, and reads it again: two programs may write at once, and the last one wins.
@@ -315,10 +321,9 @@ impl PoolDriver {
         for _ in 0..MOST_WRITES {
             let Some(comment) = self.comment_of(&note.pool).await? else {
                 let options = CreateTag::new().comment(with_note(POOL_COMMENT, note));
-                match tags.create(&note.pool, &options).await {
-                    Err(error) if error.kind() != ErrorKind::AlreadyExists => return Err(error),
-                    _ => continue,
-                }
+                let created = tags.create(&note.pool, &options).await;
+                tolerate(&[ErrorKind::AlreadyExists], created)?;
+                continue;
             };
             if note_in(&comment, &note.pool, &note.machine).as_ref() == Some(note) {
                 return Ok(());
@@ -339,16 +344,13 @@ impl PoolDriver {
         };
         let mut options = UpdateTag::new();
         options.comment = text_or_none(without_note(&comment, &note.pool, &note.machine));
-        self.maas
-            .tags()
-            .update(&note.pool, &options)
-            .await
-            .map(drop)
+        self.maas.tags().update(&note.pool, &options).await?;
+        Ok(())
     }
 }
 
 /// What is noted of a machine's disks: in the comment of the pool's tag, or, if the pool was deleted since, in the machine's description.
-pub(super) fn note_of(machine: &Machine, comment: &str, keeps: Keeps<'_>) -> Option<DiskNote> {
+fn note_of(machine: &Machine, comment: &str, keeps: Keeps<'_>) -> Option<DiskNote> {
     let mut texts = [comment, &machine.description].into_iter();
     texts.find_map(|text| note_in(text, keeps.tag, &machine.system_id))
 }

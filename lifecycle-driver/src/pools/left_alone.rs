@@ -1,7 +1,6 @@
 //! Machines that stay as they are although the document describes others: locked ones, and those that somebody works on.
 
 use lifecycle_core::{Decision, Verdict};
-use sdk_transport::Error;
 
 use super::codes::LEFT_ALONE;
 use crate::Problem;
@@ -14,11 +13,8 @@ pub(super) fn left_alone(decision: &Decision) -> Vec<Problem> {
             && said.subject.split('/').count() == 3
     });
     let warnings = said.map(|said| {
-        let mut error = Error::refused(LEFT_ALONE, &said.message);
-        if let Some(unblock) = said.unblocks_when.first() {
-            error = error.with_hint(unblock.to_string());
-        }
-        Problem::of_error(&error).into_warning()
+        let unblock = said.unblocks_when.first().map(ToString::to_string);
+        Problem::warning(LEFT_ALONE, &said.message).hint(unblock.unwrap_or_default())
     });
     warnings.collect()
 }

@@ -38,12 +38,8 @@ fn lost(
             let node = node_name(&pool.id, &machine.system_id);
             format!("{name}/{}/{node}", pool.id)
         });
-        found.extend(
-            origin
-                .map(|it| it.node.clone())
-                .or(only)
-                .map(|it| (NODE, it)),
-        );
+        let node = origin.map(|it| it.node.clone()).or(only);
+        found.extend(node.map(|node| (NODE, node)));
     }
     if !notes.contains_key(REVISION) {
         found.extend(origin.map(|it| (REVISION, it.revision.clone())));
@@ -65,8 +61,7 @@ impl PoolDriver {
             let notes = &machine.workload_annotations;
             is_in_use(machine) && !(notes.contains_key(NODE) && notes.contains_key(REVISION))
         };
-        let incomplete = seen.ours().map(|(machine, _)| machine);
-        let incomplete = incomplete.filter(|machine| is_incomplete(machine));
+        let incomplete = seen.held_machines().filter(|it| is_incomplete(it));
         let incomplete: Vec<Machine> = incomplete.cloned().collect();
         for machine in incomplete {
             let id = &machine.system_id;
@@ -165,7 +160,7 @@ impl Seen {
                 "to keep it, write its pool on it: `maas <profile> machine set-workload-annotations {id} {NODE}={name}/POOL/{hostname}`; \
                  if nobody needs it, `maas <profile> machine release {id}`"
             );
-            let error = Error::refused(UNCLEAR_MACHINE, message).with_hint(hint);
-            Problem::of_error(&error).into_warning()        })
+            Problem::warning(UNCLEAR_MACHINE, message).hint(hint)
+        })
     }
 }

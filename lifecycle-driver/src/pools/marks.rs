@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::{Millis, Owner};
+use maas_client::Machine;
 
 use crate::holder::Holder;
 
@@ -108,4 +109,10 @@ pub(super) const POOL_COMMENT: &str = "These machines belong to a pool, and come
 /// The tag of a pool's machines.
 pub(super) fn pool_tag(name: &str, pool: &str) -> String {
     format!("palette-maas_{name}_{pool}")
+}
+
+/// The pool that is noted on a machine; empty if there is none.
+pub(super) fn pool_of(machine: &Machine) -> String {
+    let owner = owner(&machine.workload_annotations);
+    owner.and_then(|owner| owner.pool).unwrap_or_default()
 }

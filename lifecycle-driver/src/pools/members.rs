@@ -4,7 +4,7 @@
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Decision, MachineStatus, World};
-use maas_client::{CreateTag, MachineFilter, UpdateTagNodes};
+use maas_client::{CreateTag, Machine, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
@@ -12,6 +12,7 @@ use super::goal::PoolsGoal;
 use super::marks;
 use super::seen::Seen;
 use crate::facts::maas::status;
+use crate::tolerated::{if_found, tolerate};
 
 /// Has the engine plan as the document says. A pool's own machines are reserved for it, and it takes no others, once it has enough of them, or `now` one of
 /// them is free again.
@@ -103,24 +104,18 @@ impl PoolDriver {
         options: &UpdateTagNodes,
     ) -> Result<(), Error> {
         let tags = self.maas.tags();
-        match tags.update_nodes(tag, options).await {
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                match tags.create(tag, &CreateTag::new().comment(comment)).await {
-                    Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
-                    _ => tags.update_nodes(tag, options).await.map(drop),
-                }
-            }
-            changed => changed.map(drop),
+        if if_found(tags.update_nodes(tag, options).await)?.is_none() {
+            let created = tags.create(tag, &CreateTag::new().comment(comment)).await;
+            tolerate(&[ErrorKind::AlreadyExists], created)?;
+            tags.update_nodes(tag, options).await?;
         }
+        Ok(())
     }
 
     /// Lets go of machines that a pool has given back for good.
     pub(super) async fn part(&self, goal: &PoolsGoal) -> Result<(), Error> {
-        let tags: Vec<&String> = goal
-            .templates
-            .values()
-            .filter_map(|it| it.member.as_ref())
-            .collect();
+        let templates = goal.templates.values();
+        let tags: Vec<&String> = templates.filter_map(|it| it.member.as_ref()).collect();
         if tags.is_empty() {
             return Ok(());
         }
@@ -144,6 +139,15 @@ impl PoolDriver {
         left.map(drop)
     }
 
+    /// A machine is not one of its pool's own any more, if it was.
+    pub(super) async fn leave_pool(&self, name: &str, machine: &Machine) -> Result<(), Error> {
+        let tag = marks::pool_tag(name, &marks::pool_of(machine));
+        if machine.tag_names.contains(&tag) {
+            self.leave(&tag, vec![machine.system_id.clone()]).await?;
+        }
+        Ok(())
+    }
+
     /// The tags of all pools of this name, also of those whose machines are free by now: they reserve these.
     pub(super) async fn tags_of(&self, name: &str) -> Result<Vec<String>, Error> {
         let tags = self.maas.tags().list().await?.complete()?;
@@ -161,14 +165,8 @@ impl PoolDriver {
                 Ok(()) => self.maas.tags().delete(&tag).await.map(drop),
                 failed => failed,
             };
-            match deleted {
-                // Others could not have made one.
-                Err(error) if error.kind() == ErrorKind::Forbidden => {}
-                deleted => {
-                    deleted?;
-                    has_any = true;
-                }
-            }
+            // Others could not have made one.
+            has_any |= tolerate(&[ErrorKind::Forbidden], deleted)?.is_some();
         }
         Ok(has_any)
     }

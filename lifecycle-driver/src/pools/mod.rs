@@ -30,6 +30,7 @@ mod news;
 mod operator;
 mod others;
 mod overview;
+mod poll;
 mod preview;
 mod program;
 mod questions;

@@ -9,11 +9,12 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
-use super::marks::{self, PAUSED, READMITTED, REMOVED, RESUMED, moment};
+use super::marks::{PAUSED, READMITTED, REMOVED, RESUMED};
 use super::seen::{RETURNING, Seen};
 use super::service;
 use super::world::REMOVED_FOR_MS;
-use super::writable::unwritable;
+use super::writable::{Unwritable, unwritable};
+use crate::tolerated::tolerate;
 use crate::{Problem, maintenance};
 
 /// On the tag of machines in maintenance, if it was made here, and on free machines, as the reason why they are broken.
@@ -41,21 +42,16 @@ impl PoolDriver {
         Box::pin(async move {
             let seen = Seen::look(self, name, None).await?;
             let is_it = |it: &Machine| it.system_id == machine || it.hostname == machine;
-            let Some((found, owner)) = seen.ours().find(|(it, _)| is_it(it)) else {
+            let Some(found) = seen.held_machines().find(|it| is_it(it)) else {
                 let names: Vec<&str> = seen.ours().map(|(it, _)| &*it.hostname).collect();
                 let message = format!("{name} has no machine {machine}");
                 return Err(Error::new(ErrorKind::NotFound, message)
                     .with_hint(format!("it has {}", names.join(", "))));
             };
             self.check_notes([found], "it stays").await?;
-            let now = self.clock.now().as_millisecond();
-            let marks = vec![(REMOVED, now.to_string())];
+            let marks = vec![(REMOVED, self.now_ms().to_string())];
             self.mark(&found.system_id, marks).await?;
-            let tag = marks::pool_tag(name, owner.pool.as_deref().unwrap_or_default());
-            if found.tag_names.contains(&tag) {
-                self.leave(&tag, vec![found.system_id.clone()]).await?;
-            }
-            Ok(())
+            self.leave_pool(name, found).await
         })
     }
 
@@ -72,7 +68,7 @@ impl PoolDriver {
             let set = MachineSet::Machine(machine.to_owned());
             let found = self.meant(&set).await?;
             let seen = Seen::look(self, name, None).await?;
-            seen.held(name)?;
+            seen.held()?;
             let is_leaving = |machine: &&Machine| {
                 found.contains(machine) && machine.workload_annotations.contains_key(REMOVED)
             };
@@ -80,7 +76,7 @@ impl PoolDriver {
             self.check_notes(leaving.iter().copied(), "it is still to leave")
                 .await?;
             let takers = self.takers(&seen, "nothing is readmitted").await?;
-            let now = self.clock.now().as_millisecond();
+            let now = self.now_ms();
             let mut readmitted = seen.readmitted();
             readmitted.retain(|_, at_ms| *at_ms > now.saturating_sub(REMOVED_FOR_MS));
             readmitted.extend(found.iter().map(|it| (it.system_id.clone(), now)));
@@ -185,37 +181,27 @@ impl PoolDriver {
         let held = MachineFilter::new()
             .agent_name([MAINTAINER])
             .status([NodeStatus::Allocated]);
-        let mut held = self.maas.machines().list(&held).await?.complete()?;
+        let mut held = self.machines(&held).await?;
         held.retain(|it| machines.iter().any(|one| one.system_id == it.system_id));
         Ok(held)
     }
 
     async fn meant(&self, machines: &MachineSet) -> Result<Vec<Machine>, Error> {
-        let all = self.maas.machines();
-        let found = match machines {
-            MachineSet::Zone(zone) => {
-                let filter = MachineFilter::new().zone([zone.clone()]);
-                all.list(&filter).await?.complete()?
-            }
-            MachineSet::Tag(tag) => {
-                let filter = MachineFilter::new().tags([tag.clone()]);
-                all.list(&filter).await?.complete()?
-            }
-            MachineSet::Machine(machine) => {
-                let filter = MachineFilter::new().hostname([machine.clone()]);
-                let named = all.list(&filter).await?.complete()?;
-                if named.is_empty() {
-                    vec![self.maas.machine(machine).get().await?]
-                } else {
-                    named
-                }
-            }
+        let all = MachineFilter::new();
+        let filter = match machines {
+            MachineSet::Zone(zone) => all.zone([zone.clone()]),
+            MachineSet::Tag(tag) => all.tags([tag.clone()]),
+            MachineSet::Machine(machine) => all.hostname([machine.clone()]),
         };
-        if found.is_empty() {
-            let message = format!("MAAS has no machine of {machines}");
-            return Err(Error::new(ErrorKind::NotFound, message));
+        let found = self.machines(&filter).await?;
+        if !found.is_empty() {
+            return Ok(found);
         }
-        Ok(found)
+        if let MachineSet::Machine(system_id) = machines {
+            return Ok(vec![self.maas.machine(system_id).get().await?]);
+        }
+        let message = format!("MAAS has no machine of {machines}");
+        Err(Error::new(ErrorKind::NotFound, message))
     }
 
     /// Has nobody's [`PoolDriver::apply`] change anything of these pools until they are resumed. [`PoolDriver::delete`] still gives them back.
@@ -227,18 +213,15 @@ impl PoolDriver {
         Box::pin(async move {
             let seen = Seen::look(self, name, None).await?;
             let takers = self.takers(&seen, "nothing is paused").await?;
-            let now = self.clock.now().as_millisecond();
-            let marks = [(PAUSED, now.to_string())];
+            let marks = [(PAUSED, self.now_ms().to_string())];
             if self.mark_all(&takers, &marks).await? {
                 return Ok(());
             }
             // Nothing stays on which it could be read.
             let comment = "These pools are paused: nobody changes them";
             let tag = CreateTag::new().comment(comment);
-            match self.maas.tags().create(&pause_tag(name), &tag).await {
-                Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
-                _ => Ok(()),
-            }
+            let created = self.maas.tags().create(&pause_tag(name), &tag).await;
+            tolerate(&[ErrorKind::AlreadyExists], created).map(drop)
         })
     }
 
@@ -254,12 +237,10 @@ impl PoolDriver {
             let paused = seen.held_machines().filter(is_paused);
             self.check_notes(paused, "the pause goes on").await?;
             let takers = self.takers(&seen, "nothing is resumed").await?;
-            match self.maas.tags().delete(&pause_tag(name)).await {
-                // Others could not have made one.
-                Err(error) if error.kind() == ErrorKind::Forbidden => {}
-                deleted => drop(deleted?),
-            }
-            let now = self.clock.now().as_millisecond();
+            let deleted = self.maas.tags().delete(&pause_tag(name)).await;
+            // Others could not have made one.
+            tolerate(&[ErrorKind::Forbidden], deleted)?;
+            let now = self.now_ms();
             let marks = [(PAUSED, String::new()), (RESUMED, now.to_string())];
             self.mark_all(&takers, &marks).await.map(drop)
         })
@@ -273,14 +254,10 @@ impl PoolDriver {
     ) -> Result<bool, Error> {
         let mut is_noted = false;
         for machine in machines {
-            match self.mark(&machine.system_id, marks.to_vec()).await {
-                // It has been given back since.
-                Err(error) if error.kind() == ErrorKind::StateConflict => {}
-                marked => {
-                    marked?;
-                    is_noted |= !RETURNING.contains(&machine.status);
-                }
-            }
+            let marked = self.mark(&machine.system_id, marks.to_vec()).await;
+            // It may have been given back since.
+            let is_marked = tolerate(&[ErrorKind::StateConflict], marked)?.is_some();
+            is_noted |= is_marked && !RETURNING.contains(&machine.status);
         }
         Ok(is_noted)
     }
@@ -294,14 +271,9 @@ impl PoolDriver {
         seen: &'a Seen,
         then: &str,
     ) -> Result<Vec<&'a Machine>, Error> {
-        let ours: Vec<&Machine> = seen.held_machines().collect();
-        if ours.is_empty() {
-            return Ok(ours);
-        }
-        let user = self.maas.whoami().await?.username;
-        let unwritable = unwritable(ours.iter().copied(), &user);
-        let takers = ours.iter().filter(|machine| !unwritable.has(machine));
-        let takers: Vec<&Machine> = takers.copied().collect();
+        let unwritable = self.unwritable(seen.held_machines()).await?;
+        let takers = seen.held_machines().filter(|it| !unwritable.has(it));
+        let takers: Vec<&Machine> = takers.collect();
         match unwritable.refusal(then).filter(|_| takers.is_empty()) {
             Some(error) => Err(error),
             None => Ok(takers),
@@ -310,12 +282,7 @@ impl PoolDriver {
 
     /// Why these pools cannot be changed with this key of MAAS: their machines belong to another user.
     pub(super) async fn of_others(&self, seen: &Seen) -> Result<Option<Problem>, Error> {
-        let ours: Vec<&Machine> = seen.held_machines().collect();
-        if ours.is_empty() {
-            return Ok(None);
-        }
-        let user = self.maas.whoami().await?.username;
-        let of_others = unwritable(ours, &user).of_others();
+        let of_others = self.unwritable(seen.held_machines()).await?.of_others();
         let refusal = of_others.refusal("nothing of these pools can be changed");
         Ok(refusal.as_ref().map(Problem::of_error))
     }
@@ -329,14 +296,20 @@ impl PoolDriver {
         machines: impl IntoIterator<Item = &'a Machine>,
         then: &str,
     ) -> Result<(), Error> {
+        let unwritable = self.unwritable(machines).await?;
+        unwritable.refusal(then).map_or(Ok(()), Err)
+    }
+
+    /// Those of these machines on which this key of MAAS can write nothing.
+    async fn unwritable<'a>(
+        &self,
+        machines: impl IntoIterator<Item = &'a Machine>,
+    ) -> Result<Unwritable<'a>, Error> {
         let machines: Vec<&Machine> = machines.into_iter().collect();
         if machines.is_empty() {
-            return Ok(());
+            return Ok(Unwritable::default());
         }
-        let user = self.maas.whoami().await?.username;
-        unwritable(machines, &user)
-            .refusal(then)
-            .map_or(Ok(()), Err)
+        Ok(unwritable(machines, &self.maas.whoami().await?.username))
     }
 
     /// Whether pools without machines are paused.
@@ -350,11 +323,6 @@ impl PoolDriver {
 }
 
 impl Seen {
-    /// The machines of these pools, without whose they are.
-    pub(super) fn held_machines(&self) -> impl Iterator<Item = &Machine> {
-        self.ours().map(|(machine, _)| machine)
-    }
-
     /// Whether nobody works on a machine of these pools, before all of them are given back.
     ///
     /// # Errors
@@ -369,11 +337,13 @@ impl Seen {
     }
 
     /// Whether somebody has paused these pools.
-    pub(super) fn check_pause(&self, name: &str) -> Result<(), Error> {
-        let mut ours = self.ours();
-        let since = ours.find_map(|(machine, _)| moment(&machine.workload_annotations, PAUSED));
+    pub(super) fn check_pause(&self) -> Result<(), Error> {
+        let since = self.moments(PAUSED).next();
         since.map_or(Ok(()), |since| {
-            Err(paused(name, &format!(" since {}", moment_text(since))))
+            Err(paused(
+                &self.name,
+                &format!(" since {}", moment_text(since)),
+            ))
         })
     }
 }

@@ -10,6 +10,7 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::goal::PoolsGoal;
 use super::marks::{BY, CREATED, DOCUMENT, LEAVING, REVISION, moment};
+use super::poll::Poll;
 use super::program::Program;
 use super::seen::{RETURNING, Seen};
 use crate::Problem;
@@ -31,8 +32,7 @@ impl Trace {
     fn on(machine: &Machine, owner: &Owner, goal: &PoolsGoal) -> Option<Self> {
         let notes = &machine.workload_annotations;
         let (created, leaving) = (moment(notes, CREATED), moment(notes, LEAVING));
-        let pool = owner.pool.as_ref();
-        let template = pool.and_then(|pool| goal.templates.get(pool));
+        let template = goal.template_of(owner);
         // One that goes is made from something else, whoever lets it go.
         let made_of = notes.get(REVISION).filter(|_| leaving.is_none());
         let compared = template.zip(made_of);
@@ -81,9 +81,7 @@ impl BetweenPolls {
             }
             if self.met.insert(place.clone()) {
                 let message = format!("{place} works on {name}, too: both go on");
-                report.warn(
-                    Problem::of_error(&Error::refused(OTHER_PROGRAM, message)).into_warning(),
-                );
+                report.warn(Problem::warning(OTHER_PROGRAM, message));
             }
         }
         Ok(())
@@ -94,12 +92,13 @@ impl PoolDriver {
     /// Gives back what this operation has taken after another program had given all machines back: that one has ended, and nobody else looks for them.
     pub(super) async fn leave_nothing(
         &self,
-        name: &str,
+        goal: &PoolsGoal,
         kept: &mut BetweenPolls,
         report: &Reporter,
     ) -> Result<(), Error> {
-        let seen = Seen::look(self, name, None).await?;
+        let seen = Seen::look(self, &goal.spec.id, None).await?;
         let own = kept.program(report).to_string();
+        let mut poll = Poll::new(self, goal, &seen, kept, report);
         for (machine, _) in seen.ours() {
             let is_new = matches!(
                 machine.status,
@@ -107,7 +106,7 @@ impl PoolDriver {
             );
             let by = machine.workload_annotations.get(BY);
             if is_new && by == Some(&own) {
-                self.give_away(&seen, machine, None, kept, report).await?;
+                poll.give_away(machine, None).await?;
             }
         }
         Ok(())

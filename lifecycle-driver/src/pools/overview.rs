@@ -41,7 +41,7 @@ impl PoolDriver {
     pub fn list(&self) -> BoxFuture<'_, Result<BTreeMap<String, Look>, Error>> {
         Box::pin(async move {
             let in_use = MachineFilter::new().status(IN_USE);
-            let machines = self.maas.machines().list(&in_use).await?.complete()?;
+            let machines = self.machines(&in_use).await?;
             let mut by_name: BTreeMap<String, Vec<Machine>> = BTreeMap::new();
             for machine in machines {
                 if let Some(owner) = marks::owner(&machine.workload_annotations) {
@@ -79,8 +79,7 @@ impl PoolDriver {
             if seen.ours().next().is_some() || !self.tags_of(name).await?.is_empty() {
                 return Ok(());
             }
-            let (names, is_paused) =
-                tokio::join!(self.list(), async { self.check_pause_tag(name).await });
+            let (names, is_paused) = tokio::join!(self.list(), self.check_pause_tag(name));
             if is_paused.is_err_and(|error| error.kind() == ErrorKind::Refused) {
                 return Ok(());
             }
@@ -144,10 +143,8 @@ impl PoolDriver {
         tag: &str,
         machines: &[&Machine],
     ) -> Result<Option<Vec<String>>, Error> {
-        if !machines
-            .iter()
-            .any(|it| it.tag_names.iter().any(|it| it == tag))
-        {
+        let mut tags = machines.iter().flat_map(|machine| &machine.tag_names);
+        if !tags.any(|it| it == tag) {
             return Ok(None);
         }
         let comment = self.maas.tags().get(tag).await?.comment;

@@ -21,6 +21,9 @@ use crate::steps::in_words;
 use crate::turnover::Turnover;
 use crate::{Agreement, Problem, Purpose};
 
+/// So many steps are written out; more are counted.
+const FEW_STEPS: usize = 16;
+
 /// What [`PoolDriver::apply`] would do.
 #[plain]
 pub struct PoolsPreview {
@@ -111,18 +114,9 @@ impl fmt::Display for PoolsPreview {
         write_notes(f, '✗', self.blockers.iter().map(Note::from))?;
         write_notes(f, '!', self.warnings.iter().map(Note::from))?;
         write_notes(f, '!', self.plan.risks.iter().map(Note::from))?;
-        if self.feasible {
-            self.write_steps(f)?;
+        if !self.feasible {
+            return Ok(());
         }
-        Ok(())
-    }
-}
-
-/// So many steps are written out; more are counted.
-const FEW_STEPS: usize = 16;
-
-impl PoolsPreview {
-    fn write_steps(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.steps.len() > FEW_STEPS && !f.alternate() {
             return writeln!(f, "  {} steps, which are in `steps`", self.steps.len());
         }

@@ -13,6 +13,7 @@ use super::driver::PoolDriver;
 use super::goal::PoolsGoal;
 use super::hooks::Hook;
 use super::marks::JOINED;
+use super::poll::Poll;
 use super::seen::{Seen, is_running};
 use super::unready::{Late, Unready};
 use crate::NodeSeen;
@@ -22,25 +23,6 @@ use crate::operation::Reporter;
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl PoolDriver {
-    /// Whether a machine may be given back: nobody has to be asked, or all has been prepared.
-    pub(super) fn may_go(
-        &self,
-        system_id: &str,
-        seen: &Seen,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> bool {
-        let mut ours = seen.ours();
-        let found = ours.find(|(machine, _)| machine.system_id == system_id);
-        // What never came needs no farewell.
-        let joined = found.filter(|(it, _)| it.workload_annotations.contains_key(JOINED));
-        joined.is_none_or(|(machine, owner)| {
-            let machine = seen.node_seen(machine, owner);
-            let hooks = &mut kept.hooks;
-            hooks.is_done(Hook::BeforeRelease, &self.hooks, &machine, report)
-        })
-    }
-
     /// Finds out which deployed machines are not ready.
     pub(super) async fn check_ready(
         &self,
@@ -50,7 +32,7 @@ impl PoolDriver {
         report: &Reporter,
     ) {
         let deployed = seen.ours().filter_map(|(machine, owner)| {
-            let template = goal.templates.get(owner.pool.as_deref()?)?;
+            let template = goal.template_of(owner)?;
             let has_joined = machine.workload_annotations.contains_key(JOINED);
             let machine = is_running(machine).then(|| seen.node_seen(machine, owner))?;
             Some((machine, template, has_joined))
@@ -95,13 +77,8 @@ impl PoolDriver {
                 if has_joined || hooks.is_done(Hook::AfterDeploy, &self.hooks, &machine, report) {
                     continue;
                 }
-                Unready {
-                    why: format!("{} has not gone through", Hook::AfterDeploy),
-                    since_ms: seen.at_ms,
-                    // The machine is not to blame for it.
-                    within_ms: Millis::MAX,
-                    then: Late::Stays,
-                }
+                let why = format!("{} has not gone through", Hook::AfterDeploy);
+                Unready::blameless(why, seen.at_ms)
             };
             unready.insert(machine.uid, state);
         }
@@ -125,6 +102,25 @@ impl PoolDriver {
     }
 }
 
+impl Poll<'_> {
+    /// Whether a machine may be given back: nobody has to be asked, or all has been prepared.
+    pub(super) fn may_go(&mut self, system_id: &str) -> bool {
+        let found = self.seen.held_machine(system_id);
+        // What never came needs no farewell.
+        let joined = found.filter(|(it, _)| it.workload_annotations.contains_key(JOINED));
+        joined.is_none_or(|(machine, owner)| {
+            let machine = self.seen.node_seen(machine, owner);
+            let hooks = &mut self.kept.hooks;
+            hooks.is_done(
+                Hook::BeforeRelease,
+                &self.driver.hooks,
+                &machine,
+                self.report,
+            )
+        })
+    }
+}
+
 impl Seen {
     /// The system ids of the machines that run.
     pub(super) fn running(&self) -> BTreeSet<String> {
@@ -140,12 +136,7 @@ impl Seen {
         });
         let new: Vec<String> = new.map(|(it, _)| it.system_id.clone()).collect();
         for system_id in new {
-            let unready = Unready {
-                why: "it was not checked yet".to_owned(),
-                since_ms: self.at_ms,
-                within_ms: Millis::MAX,
-                then: Late::Stays,
-            };
+            let unready = Unready::blameless("it was not checked yet".to_owned(), self.at_ms);
             self.unready.insert(system_id, unready);
         }
     }

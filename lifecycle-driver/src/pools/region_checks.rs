@@ -64,14 +64,31 @@ impl PoolDriver {
 
     /// Whether the region erases disks as a document promises.
     pub(super) async fn check_disks(&self, document: &PoolsDocument) -> Result<(), Error> {
-        let keeps = |pool: &&MachinePool| !pool.keep_disks.is_empty();
-        let promises = |pool: &&MachinePool| pool.erase == Erase::Secure;
-        let (keeps, promises) = (
-            document.pools.iter().find(keeps),
-            document.pools.iter().find(promises),
-        );
-        if keeps.or(promises).is_some() && self.erases_disks().await? {
-            self.check_erasure(keeps, promises).await?;
+        let pools = || document.pools.iter();
+        let keeps = pools().find(|pool| !pool.keep_disks.is_empty());
+        let promises = pools().find(|pool| pool.erase == Erase::Secure);
+        if keeps.or(promises).is_none() || !self.erases_disks().await? {
+            return Ok(());
+        }
+        // The region erases the disks of every released machine.
+        if let Some(pool) = keeps {
+            return Err(erases_kept_disks(&pool.name));
+        }
+        let version = self.maas.version().await?.major_minor();
+        // Before 3.5 a request had its own way, also there.
+        let Some(pool) = promises.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
+            return Ok(());
+        };
+        for (setting, needed) in WAYS_TO_ERASE {
+            if self.maas.configuration().get(setting).await? != needed {
+                let message = format!(
+                    "`erase: secure` of {}: MAAS erases the disks of every released machine in its own way, and that is less, because {setting} is not {needed}",
+                    pool.name
+                );
+                return Err(Error::refused("E_UNSUPPORTED", message).with_hint(format!(
+                    "set MAAS's setting {setting} to {needed}, or switch {ERASES_DISKS} off"
+                )));
+            }
         }
         Ok(())
     }
@@ -93,34 +110,6 @@ impl PoolDriver {
     /// Whether the region erases the disks of every released machine, whatever a request asks for.
     pub(super) async fn erases_disks(&self) -> Result<bool, Error> {
         Ok(self.maas.configuration().get(ERASES_DISKS).await? != false)
-    }
-
-    /// Whether pools can have what they want although the region erases the disks of every released machine.
-    async fn check_erasure(
-        &self,
-        keeps: Option<&MachinePool>,
-        promises: Option<&MachinePool>,
-    ) -> Result<(), Error> {
-        if let Some(pool) = keeps {
-            return Err(erases_kept_disks(&pool.name));
-        }
-        let version = self.maas.version().await?.major_minor();
-        // Before 3.5 a request had its own way, also there.
-        let Some(pool) = promises.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
-            return Ok(());
-        };
-        for (setting, needed) in WAYS_TO_ERASE {
-            if self.maas.configuration().get(setting).await? != needed {
-                let message = format!(
-                    "`erase: secure` of {}: MAAS erases the disks of every released machine in its own way, and that is less, because {setting} is not {needed}",
-                    pool.name
-                );
-                return Err(Error::refused("E_UNSUPPORTED", message).with_hint(format!(
-                    "set MAAS's setting {setting} to {needed}, or switch {ERASES_DISKS} off"
-                )));
-            }
-        }
-        Ok(())
     }
 }
 

@@ -7,7 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
-use super::kept_disks::{Keeps, choose, note_of};
+use super::kept_disks::{Keeps, choose};
 use super::marks::{self, REVISION};
 use super::seen::Seen;
 use super::template::Template;
@@ -56,16 +56,12 @@ impl PoolDriver {
                 disks: &pool.keep_disks,
             };
             let comment = self.comment_of(&tag).await?.unwrap_or_default();
-            let lost = own.into_iter().filter_map(|machine| {
-                let note = note_of(machine, &comment, keeps);
-                choose(machine, keeps, note.as_ref()).err()
-            });
+            let lost = own
+                .into_iter()
+                .filter_map(|it| choose(it, keeps, &comment).err());
             let path = format!("/pools/{index}/keep_disks");
-            problems.extend(lost.map(|error| Problem {
-                position: file.positions.locate(&path),
-                path: path.clone(),
-                ..Problem::of_error(&error)
-            }));
+            let lost = lost.map(|error| Problem::of_error(&error).at(&path));
+            problems.extend(lost.map(|problem| problem.located(&file.positions)));
         }
         Ok(problems)
     }
@@ -85,8 +81,7 @@ impl PoolDriver {
         let Some(keeps) = template.filter(is_outdated).and_then(Template::keeps) else {
             return Ok(());
         };
-        let comment = self.comment_of(keeps.tag).await?.unwrap_or_default();
-        let chosen = choose(machine, keeps, note_of(machine, &comment, keeps).as_ref());
+        let chosen = self.kept_disks_of(machine, keeps).await?;
         chosen.map(drop).map_err(|error| {
             let stays = format!("{} stays as it is: {}", machine.hostname, error.message());
             let stays = Error::new(ErrorKind::StateConflict, stays);

@@ -9,36 +9,31 @@ use super::disk_notes::notes_in;
 use super::driver::PoolDriver;
 use super::hooks::Hook;
 use super::marks::{self, BY, ERASE, JOINED, LEAVING, NEW, NODE, RENEWED, moment};
+use super::poll::Poll;
 use super::region_checks::erases_kept_disks;
 use super::repair::remembered;
-use super::seen::Seen;
 use super::template::Template;
 use super::whose::{RENEWED_AFTER_MS, comment, let_go_by};
 use crate::facts::maas::status;
 use crate::maintenance;
 use crate::operation::Reporter;
 
-impl PoolDriver {
+impl Poll<'_> {
     /// Writes on a machine that this program lets it go, so that no other one gives it back meanwhile. Whether it does.
     ///
     /// # Errors
     /// [`Refused`](ErrorKind::Refused) if somebody works on the machine.
-    pub(super) async fn let_go(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<bool, Error> {
-        let Some(now) = self.still_ours(seen, machine).await? else {
+    pub(super) async fn let_go(&mut self, machine: &Machine) -> Result<bool, Error> {
+        let (driver, report) = (self.driver, self.report);
+        let Some(now) = driver.still_ours(self.seen, machine).await? else {
             return Ok(false);
         };
-        let own = kept.program(report).clone();
+        let own = self.kept.program(report).clone();
         let now_ms = report.now_ms();
         if is_on_its_way(&now) || let_go_by(&now, &own, now_ms).is_some() {
             return Ok(false);
         }
-        if now.tag_names.contains(&self.policy.maintenance_tag) {
+        if now.tag_names.contains(&driver.policy.maintenance_tag) {
             maintenance::refusal(vec![&now.hostname], "it stays")?;
         }
         let since = moment(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
@@ -46,7 +41,7 @@ impl PoolDriver {
             .unwrap_or(since)
             .saturating_add(RENEWED_AFTER_MS)
             > now_ms;
-        let signature = kept.signature(report);
+        let signature = self.kept.signature(report);
         let is_signed = signature
             .iter()
             .all(|(key, value)| now.workload_annotations.get(*key) == Some(value));
@@ -55,29 +50,133 @@ impl PoolDriver {
         }
         let mut marks = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
         marks.extend(signature);
-        self.mark(&machine.system_id, marks).await?;
+        driver.mark(&machine.system_id, marks).await?;
         Ok(true)
     }
 
     /// Renews what this program has written on machines that it lets go.
-    pub(super) async fn renew(
-        &self,
-        seen: &Seen,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let own = kept.program(report).clone();
-        for (machine, _) in seen.ours() {
+    pub(super) async fn renew(&mut self) -> Result<(), Error> {
+        let own = self.kept.program(self.report).clone();
+        for machine in self.seen.held_machines() {
             let notes = &machine.workload_annotations;
             let is_own = notes.get(BY) == Some(&own.to_string());
             let is_leaving = notes.contains_key(LEAVING) && !status(machine.status).is_returning();
-            if is_own && is_leaving && !seen.is_in_maintenance(machine) {
-                self.let_go(seen, machine, kept, report).await?;
+            if is_own && is_leaving && !self.seen.is_in_maintenance(machine) {
+                self.let_go(machine).await?;
             }
         }
         Ok(())
     }
 
+    pub(super) async fn keep_after_all(&mut self, machine: &Machine) -> Result<(), Error> {
+        let own = self.kept.program(self.report).clone();
+        let now = self.driver.still_ours(self.seen, machine).await?;
+        if now.is_none_or(|now| let_go_by(&now, &own, self.report.now_ms()).is_some()) {
+            return Ok(());
+        }
+        let mut marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
+        // It may have been prepared to go already: it comes again, as far as hooks know.
+        self.kept.hooks.begin_anew(&machine.system_id);
+        if self.driver.hooks.has(Hook::AfterDeploy) {
+            marks.push((JOINED, String::new()));
+        }
+        self.driver.mark(&machine.system_id, marks).await
+    }
+
+    /// Gives a machine back. Nothing describes pools any more that are deleted, or gone from the document.
+    pub(super) async fn give_away(
+        &mut self,
+
+        machine: &Machine,
+        described: Option<(&Template, Erase)>,
+    ) -> Result<(), Error> {
+        let (driver, report) = (self.driver, self.report);
+        let notes = &machine.workload_annotations;
+        // A program that has allocated a machine writes on it right afterwards whose it is.
+        if !notes.contains_key(NODE) && self.kept.is_just_taken(&machine.system_id, report.now_ms())
+        {
+            return Ok(());
+        }
+        match self.let_go(machine).await {
+            Ok(true) => {}
+            Ok(false) => return Ok(()),
+            // An administrator can give back what another user holds, but not write on it. MAAS says the same of a machine that is free by now.
+            Err(error) if error.kind() == ErrorKind::StateConflict => {
+                if driver.still_ours(self.seen, machine).await?.is_none() {
+                    return Ok(());
+                }
+            }
+            Err(error) => return Err(error),
+        }
+        let is_new = notes.contains_key(NEW) && !notes.contains_key(JOINED);
+        let template = described.map(|(template, _)| template);
+        let promised = match notes.get(ERASE).map(|it| &**it) {
+            Some("quick") => Erase::Quick,
+            Some("secure") => Erase::Secure,
+            _ => Erase::None,
+        };
+        let erase = described.map_or(promised, |(_, erase)| erase);
+        if self.is_marked_broken(machine, erase).await? {
+            self.kept.given_back.insert(machine.system_id.clone());
+            return Ok(());
+        }
+        let keeps_disks =
+            !is_new && erase == Erase::None && self.keeps_disks(machine, template).await?;
+        let pool = marks::pool_of(machine);
+        // An administrator can have switched that on since the pools were looked at.
+        if keeps_disks && driver.erases_disks().await? {
+            return Err(erases_kept_disks(&pool));
+        }
+        let tag = template.and_then(|template| template.member.as_ref());
+        if let Some(tag) = tag.filter(|_| is_new) {
+            driver.leave(tag, vec![machine.system_id.clone()]).await?;
+        }
+        let options = match erase {
+            Erase::None => ReleaseOptions::new(),
+            Erase::Quick => ReleaseOptions::new().erase(true).quick_erase(true),
+            Erase::Secure => ReleaseOptions::new()
+                .erase(true)
+                .secure_erase(true)
+                // Before MAAS 3.5 a setting decides about what a request leaves open.
+                .quick_erase(false),
+        };
+        // The notes end with the release, its comment stays.
+        let mut notes = self.kept.signature(report).to_vec();
+        notes.extend(remembered(machine, report.now_ms()));
+        let options = options.comment(comment(&notes));
+        let released = driver.gate().release(machine, &options).await?;
+        if keeps_disks && released.status == NodeStatus::DiskErasing {
+            // It was switched on at this very moment. The server starts first, which takes minutes.
+            let handle = driver.maas.machine(&machine.system_id);
+            handle.abort(None).await?;
+            return Err(erases_kept_disks(&pool));
+        }
+        self.kept.given_back.insert(machine.system_id.clone());
+        self.kept.was_given_back(machine, None, report);
+        Ok(())
+    }
+
+    /// Whether the content of disks is to survive that this machine is given back: its pool says so, or, once nothing describes that any more, what was
+    /// noted when they were first kept.
+    async fn keeps_disks(
+        &mut self,
+        machine: &Machine,
+        template: Option<&Template>,
+    ) -> Result<bool, Error> {
+        if let Some(template) = template {
+            return Ok(template.keeps().is_some());
+        }
+        let tag = marks::pool_tag(&self.seen.name, &marks::pool_of(machine));
+        if !machine.tag_names.contains(&tag) {
+            return Ok(false);
+        }
+        let comment = self.driver.comment_of(&tag).await?.unwrap_or_default();
+        let mut notes = notes_in(&comment).into_iter();
+        Ok(notes.any(|note| note.machine == machine.system_id && !note.keeps.is_empty()))
+    }
+}
+
+impl PoolDriver {
     /// Lets a machine stay that this program was about to let go.
     pub(super) async fn take_back(
         &self,
@@ -92,126 +191,6 @@ impl PoolDriver {
         }
         let marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
         self.mark(system_id, marks).await
-    }
-
-    pub(super) async fn keep_after_all(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let own = kept.program(report).clone();
-        let now = self.still_ours(seen, machine).await?;
-        if now.is_none_or(|now| let_go_by(&now, &own, report.now_ms()).is_some()) {
-            return Ok(());
-        }
-        let mut marks = vec![(LEAVING, String::new()), (RENEWED, String::new())];
-        // It may have been prepared to go already: it comes again, as far as hooks know.
-        kept.hooks.begin_anew(&machine.system_id);
-        if self.hooks.has(Hook::AfterDeploy) {
-            marks.push((JOINED, String::new()));
-        }
-        self.mark(&machine.system_id, marks).await
-    }
-
-    /// Gives a machine back. Nothing describes pools any more that are deleted, or gone from the document.
-    pub(super) async fn give_away(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-        described: Option<(&Template, Erase)>,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        let notes = &machine.workload_annotations;
-        // A program that has allocated a machine writes on it right afterwards whose it is.
-        if !notes.contains_key(NODE) && kept.is_just_taken(&machine.system_id, report.now_ms()) {
-            return Ok(());
-        }
-        match self.let_go(seen, machine, kept, report).await {
-            Ok(true) => {}
-            Ok(false) => return Ok(()),
-            // An administrator can give back what another user holds, but not write on it. MAAS says the same of a machine that is free by now.
-            Err(error) if error.kind() == ErrorKind::StateConflict => {
-                if self.still_ours(seen, machine).await?.is_none() {
-                    return Ok(());
-                }
-            }
-            Err(error) => return Err(error),
-        }
-        let is_new = notes.contains_key(NEW) && !notes.contains_key(JOINED);
-        let template = described.map(|(template, _)| template);
-        let promised = match notes.get(ERASE).map(|it| &**it) {
-            Some("quick") => Erase::Quick,
-            Some("secure") => Erase::Secure,
-            _ => Erase::None,
-        };
-        let erase = described.map_or(promised, |(_, erase)| erase);
-        if self.is_marked_broken(machine, erase, kept).await? {
-            kept.given_back.insert(machine.system_id.clone());
-            return Ok(());
-        }
-        let keeps_disks = !is_new
-            && erase == Erase::None
-            && self.keeps_disks(&seen.name, machine, template).await?;
-        let pool = marks::owner(notes).and_then(|owner| owner.pool);
-        let pool = pool.unwrap_or_default();
-        // An administrator can have switched that on since the pools were looked at.
-        if keeps_disks && self.erases_disks().await? {
-            return Err(erases_kept_disks(&pool));
-        }
-        let tag = template.and_then(|template| template.member.as_ref());
-        if let Some(tag) = tag.filter(|_| is_new) {
-            self.leave(tag, vec![machine.system_id.clone()]).await?;
-        }
-        let options = match erase {
-            Erase::None => ReleaseOptions::new(),
-            Erase::Quick => ReleaseOptions::new().erase(true).quick_erase(true),
-            Erase::Secure => ReleaseOptions::new()
-                .erase(true)
-                .secure_erase(true)
-                // Before MAAS 3.5 a setting decides about what a request leaves open.
-                .quick_erase(false),
-        };
-        // The notes end with the release, its comment stays.
-        let mut notes = kept.signature(report).to_vec();
-        notes.extend(remembered(machine, report.now_ms()));
-        let options = options.comment(comment(&notes));
-        let released = self.gate().release(machine, &options).await?;
-        if keeps_disks && released.status == NodeStatus::DiskErasing {
-            // It was switched on at this very moment. The server starts first, which takes minutes.
-            let handle = self.maas.machine(&machine.system_id);
-            handle.abort(None).await?;
-            return Err(erases_kept_disks(&pool));
-        }
-        kept.given_back.insert(machine.system_id.clone());
-        kept.was_given_back(machine, None, report);
-        Ok(())
-    }
-
-    /// Whether the content of disks is to survive that this machine is given back: its pool says so, or, once nothing describes that any more, what was
-    /// noted when they were first kept.
-    async fn keeps_disks(
-        &self,
-        name: &str,
-        machine: &Machine,
-        template: Option<&Template>,
-    ) -> Result<bool, Error> {
-        if let Some(template) = template {
-            return Ok(template.keeps().is_some());
-        }
-        let owner = marks::owner(&machine.workload_annotations);
-        let tag = marks::pool_tag(
-            name,
-            &owner.and_then(|owner| owner.pool).unwrap_or_default(),
-        );
-        if !machine.tag_names.contains(&tag) {
-            return Ok(false);
-        }
-        let comment = self.comment_of(&tag).await?.unwrap_or_default();
-        let mut notes = notes_in(&comment).into_iter();
-        Ok(notes.any(|note| note.machine == machine.system_id && !note.keeps.is_empty()))
     }
 }
 

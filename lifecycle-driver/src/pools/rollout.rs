@@ -8,6 +8,7 @@ use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
 use super::goal::PoolsGoal;
 use super::news::changed_since;
+use super::poll::Poll;
 use super::repair::Repairs;
 use super::seen::Seen;
 use super::{act, marks, members};
@@ -81,7 +82,7 @@ impl<'a> PoolsRollout<'a> {
         let (driver, goal) = (self.driver, self.goal);
         let outcome = Box::pin(reconcile(&mut self, &driver.clock, &driver.watch, report)).await;
         if outcome.is_err() && self.kept.is_given_back {
-            let leaving = driver.leave_nothing(&goal.spec.id, &mut self.kept, report);
+            let leaving = driver.leave_nothing(goal, &mut self.kept, report);
             if let Err(error) = Box::pin(leaving).await {
                 report.look_failed(&error);
             }
@@ -92,9 +93,7 @@ impl<'a> PoolsRollout<'a> {
         Box::pin(carrying_on).await?;
         Ok(last)
     }
-}
 
-impl PoolsRollout<'_> {
     /// Goes on until no server is to be repaired any more.
     pub(super) async fn repair(mut self, report: &Reporter) -> Result<Repairs, Error> {
         let driver = self.driver;
@@ -122,17 +121,10 @@ impl Backend for PoolsRollout<'_> {
     }
 
     async fn send(&mut self, mut polled: Self::Step, report: &Reporter) -> Result<Then, Error> {
-        let carrying_on = self
-            .driver
-            .carry_on(&mut polled, self.goal, &mut self.kept, report);
-        Box::pin(carrying_on).await?;
-        let name = &self.goal.spec.id;
-        if let Some(error) = self
-            .kept
-            .unagreed
-            .changed(name)
-            .filter(|_| !polled.is_moving)
-        {
+        let (driver, goal) = (self.driver, self.goal);
+        Box::pin(driver.carry_on(&mut polled, goal, &mut self.kept, report)).await?;
+        let unagreed = self.kept.unagreed.changed(&goal.spec.id);
+        if let Some(error) = unagreed.filter(|_| !polled.is_moving) {
             return Err(error);
         }
         let hold_off = ms_of(self.driver.policy.cancel_hold_s);
@@ -234,14 +226,14 @@ impl PoolDriver {
         }
         let mut seen = Box::pin(self.look_again(goal, kept)).await?;
         if goal.document.is_some() {
-            seen.check_pause(&goal.spec.id)?;
+            seen.check_pause()?;
             for problem in seen.unclear() {
                 kept.warn(problem, report);
             }
         }
         let given_back = Box::pin(self.given_back_by_others(&seen, kept)).await?;
         kept.meet(goal, &seen, given_back, report)?;
-        Box::pin(self.renew(&seen, kept, report)).await?;
+        Box::pin(Poll::new(self, goal, &seen, kept, report).renew()).await?;
         kept.recall(&seen);
         let asked_ms = report.now_ms();
         self.see_workers(goal, &mut seen, kept, report).await?;
@@ -338,38 +330,24 @@ impl PoolDriver {
         kept: &mut BetweenPolls,
         report: &Reporter,
     ) -> Result<(), Error> {
+        let mut poll = Poll::new(self, goal, &polled.seen, kept, report);
         if goal.document.is_some() {
-            let tending = self.tend_machines(goal, &polled.seen, kept, report);
-            Box::pin(tending).await?;
+            Box::pin(poll.tend_machines()).await?;
         }
-        let (unagreed, actions) = (&mut kept.unagreed, &mut polled.decision.actions);
-        unagreed.hold_back(actions, self.gate(), &polled.seen);
+        let (unagreed, decision) = (&mut poll.kept.unagreed, &mut polled.decision);
+        unagreed.hold_back(&mut decision.actions, self.gate(), &polled.seen);
         if !polled.is_done {
-            let acting = self.act_on(polled, goal, kept, report);
-            let has_acted = Box::pin(acting).await?;
-            polled.is_moving |= has_acted;
+            polled.is_moving |= Box::pin(poll.act_on(decision, &polled.world)).await?;
         }
-        let (decision, seen) = (&polled.decision, &polled.seen);
-        let tending = self.tend_workers(goal, decision, seen, kept, report);
-        polled.is_draining = Box::pin(tending).await?;
+        polled.is_draining = Box::pin(poll.tend_workers(decision)).await?;
         polled.is_moving |= polled.is_draining;
         Ok(())
     }
+}
 
+impl Poll<'_> {
     /// Carries out what was decided; whether that was more than bookkeeping.
-    async fn act_on(
-        &self,
-        polled: &Polled,
-        goal: &PoolsGoal,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<bool, Error> {
-        let Polled {
-            decision,
-            world,
-            seen,
-            ..
-        } = polled;
+    async fn act_on(&mut self, decision: &Decision, world: &World) -> Result<bool, Error> {
         let mut acted = false;
         for action in &decision.actions {
             if guard_holds(world, action).is_err() {
@@ -377,25 +355,26 @@ impl PoolDriver {
             }
             if let Verb::Release { system_id, .. } = &action.verb {
                 // Another program prepares it, and gives it back itself.
-                if seen.is_let_go_by_other(system_id, kept.program(report)) {
+                if self
+                    .seen
+                    .is_let_go_by_other(system_id, self.kept.program(self.report))
+                {
                     acted = true;
                     continue;
                 }
-                if !kept.may_return(system_id, report.now_ms())
-                    || !self.may_go(system_id, seen, kept, report)
+                if !self.kept.may_return(system_id, self.report.now_ms()) || !self.may_go(system_id)
                 {
                     continue;
                 }
             }
-            if let Some(words) = seen.in_words(action) {
-                report.begin(words).await;
-                kept.unagreed.has_acted();
+            if let Some(words) = self.seen.in_words(action) {
+                self.report.begin(words).await;
+                self.kept.unagreed.has_acted();
                 acted = true;
             }
             // It says itself what it does: something else may come first.
             acted |= matches!(action.verb, Verb::Deploy { .. });
-            self.act(action, seen, &goal.templates, kept, report)
-                .await?;
+            self.act(action).await?;
         }
         Ok(acted)
     }

@@ -78,7 +78,7 @@ impl PoolDriver {
         let mut kept = BetweenPolls::default();
         let (preview, seen) = self.look_ahead(file, report).await?;
         kept.began(report.ms_at(began));
-        let there = seen.ours().map(|(machine, _)| machine);
+        let there = seen.held_machines();
         let there = there.map(|it| (it.system_id.clone(), it.hostname.clone()));
         kept.there = there.collect();
         let Some(needed) = preview.agreement.filter(|_| preview.feasible) else {
@@ -141,7 +141,7 @@ impl PoolDriver {
         let name = &file.document.name;
         self.check_region(&file.document).await?;
         let seen = Seen::look(self, name, None).await?;
-        seen.check_pause(name)?;
+        seen.check_pause()?;
         if seen.owners.is_empty() {
             self.check_pause_tag(name).await?;
         }

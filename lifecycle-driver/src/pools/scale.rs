@@ -102,7 +102,7 @@ impl PoolDriver {
                 Some(pool) => pool.to_owned(),
                 None => only(name, &sizes, &seen)?,
             };
-            let now = self.clock.now().as_millisecond();
+            let now = self.now_ms();
             match sizes.get_mut(&pool) {
                 None => return Err(unbounded(name, &pool, &seen)),
                 Some(Scaled { min, max, .. }) if !(*min..=*max).contains(&size) => {

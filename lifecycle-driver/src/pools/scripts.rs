@@ -1,8 +1,11 @@
 //! Testing scripts of MAAS, and whether machines have passed them.
 
 use lifecycle_core::Millis;
-use maas_client::{ResultType, Script, ScriptFilter, ScriptResultFilter, ScriptStatus, ScriptType};
-use sdk_transport::Error;
+use maas_client::{
+    Machine, ResultType, Script, ScriptFilter, ScriptResultFilter, ScriptSet, ScriptStatus,
+    ScriptType,
+};
+use sdk_transport::{Error, ErrorKind, WaitOptions};
 
 use super::driver::PoolDriver;
 
@@ -14,8 +17,17 @@ pub(super) fn is_good(status: ScriptStatus) -> bool {
     )
 }
 
-pub(super) fn is_called(script: &Script, test: &str) -> bool {
+fn is_called(script: &Script, test: &str) -> bool {
     script.name == test || script.tags.iter().any(|tag| tag == test)
+}
+
+/// The tests that are neither the name nor a tag of one of these scripts.
+pub(super) fn unknown_tests<'t>(
+    tests: &'t [String],
+    scripts: &[Script],
+) -> impl Iterator<Item = &'t String> {
+    let is_known = |test: &str| scripts.iter().any(|script| is_called(script, test));
+    tests.iter().filter(move |test| !is_known(test))
 }
 
 impl PoolDriver {
@@ -36,12 +48,25 @@ impl PoolDriver {
         system_id: &str,
         since_ms: Millis,
     ) -> Result<bool, Error> {
-        let filter = ScriptResultFilter::new().kind(ResultType::Testing);
-        let machine = self.maas.machine(system_id);
-        let sets = machine.script_results(&filter).await?.complete()?;
+        let sets = self.test_results(system_id).await?;
         Ok(sets.iter().any(|set| {
             let ended_ms = set.ended.map(jiff::Timestamp::as_millisecond);
             is_good(set.status) && ended_ms.is_some_and(|at| at >= since_ms)
         }))
+    }
+
+    pub(super) async fn test_results(&self, system_id: &str) -> Result<Vec<ScriptSet>, Error> {
+        let filter = ScriptResultFilter::new().kind(ResultType::Testing);
+        let machine = self.maas.machine(system_id);
+        machine.script_results(&filter).await?.complete()
+    }
+
+    /// The last lines of the tests that a machine has failed.
+    pub(super) async fn why_failed(&self, machine: &Machine) -> Result<String, Error> {
+        let handle = self.maas.machine(&machine.system_id);
+        match handle.wait_tested(&WaitOptions::new()).await {
+            Err(error) if error.kind() == ErrorKind::FailedState => Ok(error.message().to_owned()),
+            other => other.map(|machine| machine.status_name),
+        }
     }
 }

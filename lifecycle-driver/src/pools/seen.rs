@@ -1,9 +1,9 @@
 //! One look at MAAS, as the world that the engine judges.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Action, ClusterSpec, Millis, Owner, Rev, Verb};
+use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Rev, Verb};
 use maas_client::{Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
 
@@ -14,7 +14,7 @@ use super::program::Program;
 use super::service::is_under_way;
 use super::unready::Unready;
 use super::whose::{is_in_use, is_set_aside, let_go_by, owner, runs_other_image, tell_apart};
-use crate::drain_rule::DrainRule;
+use crate::cluster_manager::ManagedWorkers;
 use crate::facts::maas::status;
 use crate::look::{Look, MachineSeen, NodeSeen};
 
@@ -42,22 +42,8 @@ pub(super) struct Seen {
     pub(super) unclear: BTreeMap<String, Machine>,
     /// The system ids of machines that were mended.
     pub(super) mended: Vec<String>,
-    /// Of a cluster that others keep: why no server should be missing now,
-    pub(super) busy: Option<String>,
-    /// after how many seconds a silent one is replaced,
-    pub(super) given_up_s: Option<u32>,
-    /// why none can be tested,
-    pub(super) only_restarts: Option<String>,
-    /// what becomes of a server that is away for too long,
-    pub(super) replaces: Option<String>,
-    /// servers that have no turn, by system id, with the reason,
-    pub(super) left_out: BTreeMap<String, String>,
-    /// those that are held although the cluster gives them back,
-    pub(super) stranded: Vec<String>,
-    /// what its rules say of the pods on its servers, by system id,
-    pub(super) drain_rules: BTreeMap<String, Vec<DrainRule>>,
-    /// and why these rules are not known.
-    pub(super) unread_rules: Option<String>,
+    /// What others say of the workers, if they keep the cluster.
+    pub(super) cluster: ManagedWorkers,
     /// The tag of machines that somebody works on.
     maintenance_tag: String,
 }
@@ -141,7 +127,7 @@ impl Seen {
     pub(super) fn empty(driver: &PoolDriver, name: &str) -> Self {
         Self {
             name: name.to_owned(),
-            at_ms: driver.clock.now().as_millisecond(),
+            at_ms: driver.now_ms(),
             maintenance_tag: driver.policy.maintenance_tag.clone(),
             ..Self::default()
         }
@@ -149,11 +135,8 @@ impl Seen {
 
     /// Takes machines for outdated that do not run the image of their pool, whatever is noted on them.
     pub(super) fn compare_images(&mut self, document: &PoolsDocument) {
-        let Self {
-            machines, owners, ..
-        } = self;
-        for machine in machines {
-            let owner = owners.get(&machine.system_id);
+        for machine in &mut self.machines {
+            let owner = self.owners.get(&machine.system_id);
             let pool = owner.and_then(|owner| owner.pool.as_ref());
             let pool = pool.and_then(|name| document.pools.iter().find(|it| it.name == *name));
             if pool.is_some_and(|pool| runs_other_image(machine, &pool.image)) {
@@ -190,18 +173,13 @@ impl Seen {
 
     /// Sets machines aside whose pool nobody knows. What is in use is not given back for that.
     pub(super) fn set_unclear_aside(&mut self) {
-        let Self {
-            machines,
-            owners,
-            unclear,
-            ..
-        } = self;
-        machines.retain(|machine| {
-            let owner = owners.get(&machine.system_id);
+        self.machines.retain(|machine| {
+            let owner = self.owners.get(&machine.system_id);
             let is_unclear = is_in_use(machine) && owner.is_some_and(|it| it.pool.is_none());
             if is_unclear {
-                owners.remove(&machine.system_id);
-                unclear.insert(machine.system_id.clone(), machine.clone());
+                self.owners.remove(&machine.system_id);
+                self.unclear
+                    .insert(machine.system_id.clone(), machine.clone());
             }
             !is_unclear
         });
@@ -223,11 +201,7 @@ impl Seen {
             machine.tag_names.push(self.maintenance_tag.clone());
         }
         // It may change its list between two requests.
-        if self
-            .machines
-            .iter()
-            .all(|it| it.system_id != machine.system_id)
-        {
+        if self.machine(&machine.system_id).is_none() {
             self.owners
                 .extend(owner.map(|owner| (machine.system_id.clone(), owner)));
             self.machines.push(machine);
@@ -249,13 +223,60 @@ impl Seen {
         machines.filter_map(|machine| Some((machine, self.owners.get(&machine.system_id)?)))
     }
 
+    /// The machines of these pools, without whose they are.
+    pub(super) fn held_machines(&self) -> impl Iterator<Item = &Machine> {
+        self.ours().map(|(machine, _)| machine)
+    }
+
+    /// The one of them with this system id.
+    pub(super) fn held_machine(&self, system_id: &str) -> Option<(&Machine, &Owner)> {
+        self.machine(system_id).zip(self.owners.get(system_id))
+    }
+
+    /// The moments that are noted on them under this name.
+    pub(super) fn moments(&self, key: &str) -> impl Iterator<Item = Millis> {
+        self.held_machines()
+            .filter_map(move |it| moment(&it.workload_annotations, key))
+    }
+
+    /// The machine of a node, by the engine's name for it.
+    pub(super) fn machine_of(&self, node: &str) -> Option<&Machine> {
+        let mut ours = self.ours();
+        let found = ours.find(|(_, owner)| owner.node.as_deref() == Some(node));
+        found.map(|(machine, _)| machine)
+    }
+
+    /// The machine of a pool that an action installs, drains, switches on or gives back, or the free one that it takes.
+    pub(super) fn target_of(&self, action: &Action) -> Option<&Machine> {
+        match &action.verb {
+            Verb::Allocate { system_id, .. }
+            | Verb::Deploy { system_id, .. }
+            | Verb::Release { system_id, .. } => self.machine(system_id),
+            Verb::Drain { node, .. } | Verb::CancelDrain { node } | Verb::PowerOn { node } => {
+                self.machine_of(node)
+            }
+            _ => None,
+        }
+    }
+
+    /// The pools that its machines name, each of size 0.
+    pub(super) fn empty_pools(&self) -> ClusterSpec {
+        let pools = self.ours().filter_map(|(_, owner)| owner.pool.as_ref());
+        let pools: BTreeSet<&String> = pools.collect();
+        let mut spec = ClusterSpec::new(&self.name);
+        spec.workers = pools
+            .iter()
+            .map(|pool| PoolSpec::worker(*pool, 0))
+            .collect();
+        spec
+    }
+
     /// What an action does, with the names that people know; nothing for mere bookkeeping.
     pub(super) fn in_words(&self, action: &Action) -> Option<String> {
         let pool = action.pool().unwrap_or("-");
         let of_node = |node: &str| {
-            let mut ours = self.ours();
-            let found = ours.find(|(_, owner)| owner.node.as_deref() == Some(node));
-            found.map_or(node.to_owned(), |(machine, _)| machine.hostname.clone())
+            let found = self.machine_of(node);
+            found.map_or(node.to_owned(), |machine| machine.hostname.clone())
         };
         let of_machine = |id: &str| {
             let found = self.machine(id);
@@ -279,7 +300,7 @@ impl Seen {
 
     /// The machines for people, with the state of their pools: `Paused` or absent.
     pub(super) fn shown_with_state(&self) -> Look {
-        let is_paused = self.check_pause(&self.name).is_err();
+        let is_paused = self.check_pause().is_err();
         self.shown(is_paused.then(|| "Paused".to_owned()))
     }
 

@@ -22,6 +22,16 @@ pub(super) enum Late {
 }
 
 impl Unready {
+    /// One that is not to blame for it, and is never given up.
+    pub(super) fn blameless(why: String, since_ms: Millis) -> Self {
+        Self {
+            why,
+            since_ms,
+            within_ms: Millis::MAX,
+            then: Late::Stays,
+        }
+    }
+
     pub(super) fn is_late(&self, now: Millis) -> bool {
         now.saturating_sub(self.since_ms) >= self.within_ms
     }

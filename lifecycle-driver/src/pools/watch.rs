@@ -66,16 +66,6 @@ impl PoolsSource {
     }
 }
 
-/// Says everything once, until all is well again.
-#[derive(Default)]
-struct Said(BTreeSet<String>);
-
-impl Said {
-    fn is_new(&mut self, text: &str) -> bool {
-        self.0.insert(text.to_owned())
-    }
-}
-
 impl PoolDriver {
     /// Keeps pools as they are described until the operation is stopped: it replaces what fails, goes on after failures of MAAS, and takes over a file that
     /// has changed. At rest it makes one cheap call in 30 seconds.
@@ -101,96 +91,13 @@ impl PoolDriver {
             source,
             read: source.read()?,
             kept: BetweenPolls::endless(repairs),
-            said: Said::default(),
+            reported: BTreeSet::new(),
             goal: None,
             failures: 0,
             last: None,
         };
         let options = without_end(&self.watch);
         Box::pin(reconcile(&mut keeping, &self.clock, &options, report)).await
-    }
-
-    /// One poll, after what has to be checked once for each document.
-    async fn round(
-        &self,
-        file: &PoolsFile,
-        goal: &mut Option<PoolsGoal>,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<Polled, Error> {
-        if kept.newest.is_none() {
-            changed_since(&self.maas, &mut kept.newest).await?;
-        }
-        let known = match &mut *goal {
-            Some(goal) => goal,
-            none => {
-                let file = &*self.as_in_region(file).await?;
-                let mut seen = self.begin(file).await?;
-                let problems = self.missing_images(file).await?;
-                let problems = problems.into_iter().chain(not_mentioned(file, &seen));
-                let problems = problems.chain(self.begin_workers(file, &mut seen).await?);
-                let problems = problems.chain(self.of_others(&seen).await?);
-                let problems = problems.chain(self.unusable_user_data(file).await?);
-                let problems: Vec<Problem> = problems.collect();
-                if !problems.is_empty() {
-                    return Err(refused_all(&problems));
-                }
-                if !kept.repairs.is_alone {
-                    self.check_losses(file, kept).await?;
-                }
-                none.insert(PoolsGoal::described(file)?)
-            }
-        };
-        let polled = Box::pin(self.poll(known, kept, report)).await?;
-        if !polled.is_scaled_anew(known) {
-            return Ok(polled);
-        }
-        *goal = None;
-        Box::pin(self.round(file, goal, kept, report)).await
-    }
-
-    /// Whether a document may be carried out that is new here. What is replaced later because it has failed does not count.
-    async fn check_losses(&self, file: &PoolsFile, kept: &mut BetweenPolls) -> Result<(), Error> {
-        let limit = self.bounds.max_lost.or(file.document.max_lost);
-        let document = file.document.fingerprint(&file.user_data()?);
-        if limit.is_none() || kept.within_limit.as_ref() == Some(&document) {
-            return Ok(());
-        }
-        let preview = self.preview(file).await?;
-        if let Some(needed) = &preview.agreement {
-            self.bounds.check(needed, preview.in_use, limit)?;
-        }
-        kept.within_limit = Some(document);
-        Ok(())
-    }
-
-    /// Rests until something has changed, in MAAS or in the document, or it is time for a full poll.
-    async fn rest(
-        &self,
-        polled: &Polled,
-        source: &PoolsSource,
-        read: &Read,
-        kept: &mut BetweenPolls,
-    ) {
-        let is_noted = |pool: &MachinePool| pool.repair.is_some() || pool.bounds().is_some();
-        let pauses = match read.0.document.pools.iter().any(is_noted) {
-            true => WITHOUT_EVENTS,
-            false => FULL_POLL,
-        };
-        let nodes = polled.look.nodes.iter();
-        let ours: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
-        for _ in 0..pauses {
-            kept.repairs.rest(self.clock.sleep(REST)).await;
-            let concerns = |node: &String| !polled.is_done || ours.contains(&**node);
-            match changed_since(&self.maas, &mut kept.newest).await {
-                Ok(nodes) if !nodes.iter().any(concerns) => {}
-                // The next poll tells why it failed.
-                _ => return,
-            }
-            if source.read().map_or(true, |now| now != *read) {
-                return;
-            }
-        }
     }
 }
 
@@ -200,13 +107,89 @@ struct Keeping<'a> {
     source: &'a PoolsSource,
     read: Read,
     kept: BetweenPolls,
-    said: Said,
+    /// What was reported: everything is said once, until all is well again.
+    reported: BTreeSet<String>,
     goal: Option<PoolsGoal>,
     failures: u32,
     last: Option<Box<Polled>>,
 }
 
 impl Keeping<'_> {
+    /// One poll, after what has to be checked once for each document.
+    async fn poll(&mut self, report: &Reporter) -> Result<Polled, Error> {
+        if self.kept.newest.is_none() {
+            changed_since(&self.driver.maas, &mut self.kept.newest).await?;
+        }
+        loop {
+            let goal = match self.goal.take() {
+                Some(goal) => goal,
+                None => self.checked_goal().await?,
+            };
+            let polled = Box::pin(self.driver.poll(&goal, &mut self.kept, report)).await?;
+            if !polled.is_scaled_anew(&goal) {
+                self.goal = Some(goal);
+                return Ok(polled);
+            }
+        }
+    }
+
+    /// What the document wants now, if nothing stands in the way.
+    async fn checked_goal(&mut self) -> Result<PoolsGoal, Error> {
+        let driver = self.driver;
+        let file = &driver.as_in_region(&self.read.0).await?.into_owned();
+        let mut seen = driver.begin(file).await?;
+        let mut problems = driver.missing_images(file).await?;
+        problems.extend(not_mentioned(file, &seen));
+        problems.extend(driver.begin_workers(file, &mut seen).await?);
+        problems.extend(driver.of_others(&seen).await?);
+        problems.extend(driver.unusable_user_data(file).await?);
+        if !problems.is_empty() {
+            return Err(refused_all(&problems));
+        }
+        if !self.kept.repairs.is_alone {
+            self.check_losses(file).await?;
+        }
+        PoolsGoal::described(file)
+    }
+
+    /// Whether a document may be carried out that is new here. What is replaced later because it has failed does not count.
+    async fn check_losses(&mut self, file: &PoolsFile) -> Result<(), Error> {
+        let limit = self.driver.bounds.max_lost.or(file.document.max_lost);
+        let document = file.document.fingerprint(&file.user_data()?);
+        if limit.is_none() || self.kept.within_limit.as_ref() == Some(&document) {
+            return Ok(());
+        }
+        let preview = self.driver.preview(file).await?;
+        if let Some(needed) = &preview.agreement {
+            self.driver.bounds.check(needed, preview.in_use, limit)?;
+        }
+        self.kept.within_limit = Some(document);
+        Ok(())
+    }
+
+    /// Rests until something has changed, in MAAS or in the document, or it is time for a full poll.
+    async fn wait_for_change(&mut self, polled: &Polled) {
+        let is_noted = |pool: &MachinePool| pool.repair.is_some() || pool.bounds().is_some();
+        let pauses = match self.read.0.document.pools.iter().any(is_noted) {
+            true => WITHOUT_EVENTS,
+            false => FULL_POLL,
+        };
+        let nodes = polled.look.nodes.iter();
+        let ours: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
+        for _ in 0..pauses {
+            self.kept.repairs.rest(self.driver.clock.sleep(REST)).await;
+            let concerns = |node: &String| !polled.is_done || ours.contains(&**node);
+            match changed_since(&self.driver.maas, &mut self.kept.newest).await {
+                Ok(nodes) if !nodes.iter().any(concerns) => {}
+                // The next poll tells why it failed.
+                _ => return,
+            }
+            if self.source.read().map_or(true, |now| now != self.read) {
+                return;
+            }
+        }
+    }
+
     /// Takes over a document that has changed.
     fn read_again(&mut self, report: &Reporter) {
         match self.source.read() {
@@ -218,30 +201,39 @@ impl Keeping<'_> {
                 }
                 self.kept.begin_anew();
                 (self.read, self.goal, self.failures) = (now, None, 0);
-                self.said = Said::default();
+                self.reported.clear();
             }
             Ok(_) => {}
-            Err(error) => tell(&error, "nothing is changed by it", &mut self.said, report),
+            Err(error) => self.warn_once(&error, "nothing is changed by it", report),
         }
     }
 
     fn has_failed(&mut self, error: &Error, report: &Reporter) {
-        tell(error, "it is tried again", &mut self.said, report);
+        self.warn_once(error, "it is tried again", report);
         // The files that the document names may be mended by then.
         self.goal = None;
         self.last = None;
         self.failures = (self.failures + 1).min(9);
     }
 
+    /// Reports an error that is new, with what follows from it.
+    fn warn_once(&mut self, error: &Error, then: &str, report: &Reporter) {
+        if self.reported.insert(error.to_string()) {
+            let mut problem = Problem::of_error(error);
+            problem.message = format!("{}; {then}", problem.message);
+            report.warn(problem);
+        }
+    }
+
     /// Says what is waited for, or that all is well.
     async fn tell_rest(&mut self, polled: &Polled, report: &Reporter) {
         if !polled.is_done {
             for why in self.kept.reasons(&polled.decision) {
-                if self.said.is_new(&why) {
+                if self.reported.insert(why.clone()) {
                     report.step(format!("waiting: {why}"));
                 }
             }
-        } else if self.said.is_new("done") {
+        } else if self.reported.insert("done".to_owned()) {
             let count = polled.look.nodes.len();
             report.step(format!("all is as described: {count} machines"));
             for problem in left_alone(&polled.decision) {
@@ -250,8 +242,8 @@ impl Keeping<'_> {
             if let Some(goal) = &self.goal
                 && let Err(error) = self.driver.part(goal).await
             {
-                tell(&error, "it is tried again", &mut self.said, report);
-                self.said.0.remove("done");
+                self.warn_once(&error, "it is tried again", report);
+                self.reported.remove("done");
             }
         }
     }
@@ -263,9 +255,7 @@ impl Backend for Keeping<'_> {
 
     async fn observe(&mut self, report: &Reporter) -> Result<Self::Seen, Error> {
         self.read_again(report);
-        let (file, goal) = (&self.read.0, &mut self.goal);
-        let round = self.driver.round(file, goal, &mut self.kept, report);
-        match Box::pin(round).await {
+        match Box::pin(self.poll(report)).await {
             Ok(polled) => Ok(Some(Box::new(polled))),
             Err(error) => {
                 self.has_failed(&error, report);
@@ -289,10 +279,11 @@ impl Backend for Keeping<'_> {
         }
         if self.failures > 0 {
             report.step("the cause is gone, and it goes on");
-            (self.failures, self.said) = (0, Said::default());
+            self.failures = 0;
+            self.reported.clear();
         }
         if polled.is_moving && !polled.is_done {
-            self.said = Said::default();
+            self.reported.clear();
         } else {
             self.tell_rest(&polled, report).await;
         }
@@ -310,16 +301,7 @@ impl Backend for Keeping<'_> {
             let resting = self.driver.pause_between(polled.is_quiet(), kept, report);
             Box::pin(resting).await;
         } else {
-            let resting = self.driver.rest(&polled, self.source, &self.read, kept);
-            Box::pin(resting).await;
+            Box::pin(self.wait_for_change(&polled)).await;
         }
-    }
-}
-
-fn tell(error: &Error, then: &str, said: &mut Said, report: &Reporter) {
-    if said.is_new(&error.to_string()) {
-        let mut problem = Problem::of_error(error);
-        problem.message = format!("{}; {then}", problem.message);
-        report.warn(problem);
     }
 }

@@ -52,7 +52,7 @@ impl Seen {
         }
         world.memory = kept.memory.clone();
         for machine in &self.machines {
-            let mut shown = observed(machine, &BTreeMap::new());
+            let mut shown = observed(machine);
             shown.owner = self.owners.get(&machine.system_id).cloned();
             if shown.owner.is_some() {
                 shown.excluded = self.exclusion(machine);
@@ -64,19 +64,15 @@ impl Seen {
             .filter_map(|(machine, owner)| self.node(machine, owner, kept));
         let left_over = self.workers.iter().flat_map(Workers::left_over);
         world.observed.nodes = nodes.chain(left_over).collect();
-        let complete = self
-            .ours()
-            .filter_map(|(machine, _)| moment(&machine.workload_annotations, COMPLETE));
+
         let mut record: ClusterObs = kept.record.clone();
         // Without any machine nothing was begun, and a resource pool may have none.
         record.initialized = !self.machines.is_empty();
-        record.provisioned_ms = record.provisioned_ms.or(complete.min());
+        record.provisioned_ms = record.provisioned_ms.or(self.moments(COMPLETE).min());
         world.observed.clusters.insert(spec.id.clone(), record);
-        let resumed = self
-            .ours()
-            .filter_map(|(machine, _)| moment(&machine.workload_annotations, RESUMED));
+
         let spec = ClusterSpec {
-            resumed_ms: resumed.max(),
+            resumed_ms: self.moments(RESUMED).max(),
             ..spec
         };
         world.desired = Desired {
@@ -103,7 +99,7 @@ impl Seen {
     fn node(&self, machine: &Machine, owner: &Owner, kept: &BetweenPolls) -> Option<Node> {
         let marks = &machine.workload_annotations;
         let mut node = Node::new(&self.name, owner.pool.as_ref()?, owner.node.as_ref()?);
-        let shown = observed(machine, &BTreeMap::new());
+        let shown = observed(machine);
         node.system_id = Some(machine.system_id.clone());
         let unready = self.unready.get(&machine.system_id);
         let given_up = unready.filter(|it| it.is_given_up(self.at_ms));

@@ -246,10 +246,7 @@ impl Driver {
                 })
                 && pool.is_none_or(|pool| machine.resource_pool == pool)
         };
-        let machines = machines
-            .iter()
-            .map(|machine| observed(machine, &Default::default()));
-        Ok(machines.filter(fits).collect())
+        Ok(machines.iter().map(observed).filter(fits).collect())
     }
 
     /// The first of these ranges that meets no subnet of MAAS.

@@ -10,6 +10,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use crate::kubernetes::{ApiServer, DISRUPTION_BUDGET};
+use crate::tolerated::tolerate;
 
 /// Kubernetes has not evicted a pod, although it answered as if it had.
 const EVICTION_FAILED: &str = "EvictionFailed";
@@ -152,16 +153,16 @@ pub(super) struct PodStatus {
     pub(super) phase: String,
 }
 
-impl Pod {
+impl Metadata {
     /// `namespace/name`.
     pub(super) fn full_name(&self) -> String {
-        format!("{}/{}", self.metadata.namespace, self.metadata.name)
+        format!("{}/{}", self.namespace, self.name)
     }
+}
 
+impl Pod {
     fn path(&self) -> String {
-        let Metadata {
-            namespace, name, ..
-        } = &self.metadata;
+        let (namespace, name) = (&self.metadata.namespace, &self.metadata.name);
         format!("/api/v1/namespaces/{namespace}/pods/{name}")
     }
 }
@@ -182,47 +183,30 @@ impl ApiServer {
         operation: &'static str,
         path: &str,
     ) -> Result<Option<Vec<T>>, Error> {
-        match self.list(operation, path, "").await {
-            Err(error) if matches!(error.kind(), ErrorKind::Forbidden | ErrorKind::NotFound) => {
-                Ok(None)
-            }
-            found => found.map(Some),
-        }
+        let found = self.list(operation, path, "").await;
+        tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)
     }
 
     /// The disruption budgets that let no pod go now, as `namespace/name`. Whoever may not see them learns it from the evictions.
     pub(super) async fn strict_budgets(&self) -> Result<Vec<String>, Error> {
         let path = "/apis/policy/v1/poddisruptionbudgets";
         let budgets: Option<Vec<Budget>> = self.readable("kubernetes.budgets", path).await?;
-        let budgets = budgets.unwrap_or_default();
-        let is_strict = |budget: &&Budget| {
-            let Budget { status, .. } = budget;
-            status.expected_pods > 0 && status.disruptions_allowed == 0
-        };
-        let strict = budgets.iter().filter(is_strict);
-        let names = strict.map(|budget| {
-            let Metadata {
-                namespace, name, ..
-            } = &budget.metadata;
-            format!("{namespace}/{name}")
-        });
-        Ok(names.collect())
+        let mut budgets = budgets.unwrap_or_default();
+        budgets.retain(|it| it.status.expected_pods > 0 && it.status.disruptions_allowed == 0);
+        Ok(budgets.iter().map(|it| it.metadata.full_name()).collect())
     }
 
     /// Merges this into a Node.
     pub(super) async fn change_node(&self, node: &Node, change: &Value) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
-        let call = self.call("kubernetes.change_node", Method::PATCH, &path, Some(change))?;
-        let call = call.idempotent(true);
-        self.execute(&call).await.map(drop)
+        self.patch("kubernetes.change_node", &path, change).await
     }
 
     /// Deletes this very Node, not one that has registered under its name since.
     pub(super) async fn delete_node(&self, node: &Node) -> Result<(), Error> {
         let path = format!("/api/v1/nodes/{}", node.metadata.name);
         let this = delete_options(&node.metadata);
-        let call = self.call("kubernetes.delete_node", Method::DELETE, &path, Some(&this))?;
-        gone(self.execute(&call).await.map(drop))
+        gone(self.delete("kubernetes.delete_node", &path, &this).await)
     }
 
     /// Has a pod end, if the disruption budgets allow it.
@@ -240,14 +224,8 @@ impl ApiServer {
 
     /// Has a pod end, whatever the disruption budgets say.
     pub(super) async fn delete_pod(&self, pod: &Pod) -> Result<(), Error> {
-        let this = delete_options(&pod.metadata);
-        let call = self.call(
-            "kubernetes.delete_pod",
-            Method::DELETE,
-            &pod.path(),
-            Some(&this),
-        )?;
-        gone(self.execute(&call).await.map(drop))
+        let (path, this) = (pod.path(), delete_options(&pod.metadata));
+        gone(self.delete("kubernetes.delete_pod", &path, &this).await)
     }
 }
 

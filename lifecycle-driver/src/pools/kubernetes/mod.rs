@@ -4,6 +4,7 @@
 //! Each poll compares that with what MAAS says, so that whatever an interrupted program left is put right.
 
 mod api;
+mod autoscaler;
 mod leaving;
 mod matching;
 mod requests;
@@ -20,6 +21,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use api::Pod;
 use leaving::PodRules;
+use maas_client::Machine;
 use matching::Matched;
 use workers::Worker;
 
@@ -28,6 +30,7 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::goal::{PoolsGoal, api_server_of};
 use super::marks::{self, LEAVING, moment};
+use super::poll::Poll;
 use super::seen::Seen;
 use crate::Problem;
 use crate::facts::maas::status;
@@ -68,7 +71,7 @@ fn forces(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
 }
 
 impl Workers {
-    async fn see(
+    pub(super) async fn see(
         api: &ApiServer,
         seen: &Seen,
         document: Option<&PoolsDocument>,
@@ -101,8 +104,8 @@ impl Workers {
         let workers = of_ours
             .into_iter()
             .map(|(machine, owner, node)| async move {
-                let is_leaving = moment(&machine.workload_annotations, LEAVING).is_some()
-                    && !status(machine.status).is_returning();
+                let since = moment(&machine.workload_annotations, LEAVING);
+                let is_leaving = since.is_some() && !status(machine.status).is_returning();
                 let pods = if is_leaving {
                     api.pods_on(&node).await?
                 } else {
@@ -114,7 +117,6 @@ impl Workers {
                 let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
                     .into_iter()
                     .partition(|pod| rules.must_leave(pod, is_patient, seen.at_ms));
-                let since = moment(&machine.workload_annotations, LEAVING);
                 let pool = of_owner(document, owner);
                 let deadline_ms = pool.map_or(0, |pool| ms_of(pool.drain_deadline_s));
                 let is_over = since.is_none_or(|since| seen.at_ms - since >= deadline_ms);
@@ -157,10 +159,9 @@ impl Seen {
     /// Whether Kubernetes still has the Node of a machine that was given back.
     pub(super) fn has_left_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
-            let mut returning = self
-                .ours()
-                .filter(|(it, _)| status(it.status).is_returning());
-            !workers.left_over.is_empty() || returning.any(|(it, _)| workers.has(&it.system_id))
+            let is_left =
+                |it: &Machine| status(it.status).is_returning() && workers.has(&it.system_id);
+            !workers.left_over.is_empty() || self.held_machines().any(is_left)
         })
     }
 }
@@ -199,8 +200,7 @@ impl PoolDriver {
             let message = format!("the user of {} may not {}", api.file, missing.join(", "));
             Error::new(ErrorKind::Forbidden, message).with_hint(GRANT)
         };
-        let mut problem = Problem::of_error(&error);
-        problem.path = "/kubernetes/kubeconfig".to_owned();
+        let problem = Problem::of_error(&error).at("/kubernetes/kubeconfig");
         Ok(Some(problem.located(&file.positions)))
     }
 
@@ -229,16 +229,12 @@ impl PoolDriver {
         seen.workers = Some(workers);
         Ok(())
     }
+}
 
+impl Poll<'_> {
     /// Cordons and drains the nodes that are to go, and uncordons those that stay after all. Says whether it is worth waiting for a drain.
-    pub(super) async fn tend_workers(
-        &self,
-        goal: &PoolsGoal,
-        decision: &Decision,
-        seen: &Seen,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<bool, Error> {
+    pub(super) async fn tend_workers(&mut self, decision: &Decision) -> Result<bool, Error> {
+        let (goal, seen, report) = (self.goal, self.seen, self.report);
         let Some((workers, document)) = seen.workers.as_ref().zip(goal.document.as_ref()) else {
             return Ok(false);
         };
@@ -269,33 +265,31 @@ impl PoolDriver {
                 workers.api.change_node(&worker.node, &change).await?;
             }
             if !leaves {
-                kept.held_up.remove(id);
+                self.kept.held_up.remove(id);
                 continue;
             }
             let spec = goal.spec.pool(pool);
             let deadline_ms = spec.map_or(0, |spec| ms_of(spec.drain_deadline_s));
             let is_late = since.is_some_and(|since| seen.at_ms - since >= deadline_ms);
             let is_forced = is_late && forces(Some(document), owner);
-            goes_on |= !is_late || is_forced || kept.is_endless;
+            goes_on |= !is_late || is_forced || self.kept.is_endless;
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waits = volumes::in_words(worker.volumes);
-                if kept.warned.insert(format!("{name}: {waits}")) {
+                if self.kept.warned.insert(format!("{name}: {waits}")) {
                     report.step(format!("{name} is drained, and {waits}"));
                 }
             }
             match workers.empty(worker, is_forced).await? {
-                None => drop(kept.held_up.remove(id)),
+                None => drop(self.kept.held_up.remove(id)),
                 Some(held_up) => {
-                    let HeldUp { blocker, pods, .. } = &held_up;
-                    if kept.warned.insert(format!("{name}: {blocker}")) {
-                        let blocker = match blocker.strip_prefix("pdb ") {
-                            Some(budget) => format!("the disruption budget {budget}"),
-                            None => blocker.clone(),
-                        };
-                        let pods = pods.join(", ");
-                        report.step(format!("{name} is not drained yet: {blocker} keeps {pods}"));
+                    if self
+                        .kept
+                        .warned
+                        .insert(format!("{name}: {}", held_up.blocker))
+                    {
+                        report.step(format!("{name} is not drained yet: {}", held_up.in_words()));
                     }
-                    kept.held_up.insert(id.clone(), held_up);
+                    self.kept.held_up.insert(id.clone(), held_up);
                 }
             }
         }

@@ -7,6 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 use super::{Worker, Workers};
+use crate::tolerated::tolerate;
 
 /// Events of nodes, which belong to no namespace, stand in this one.
 const EVENTS: &str = "/api/v1/namespaces/default/events";
@@ -58,15 +59,13 @@ impl Workers {
             "lastTimestamp": now,
             "count": 1,
         });
-        let call = self.api.call(
+        let api = &self.api;
+        let call = api.call(
             "kubernetes.create_event",
             Method::POST,
             EVENTS,
             Some(&event),
         )?;
-        match self.api.execute(&call).await {
-            Err(error) if error.kind() == ErrorKind::Forbidden => Ok(()),
-            written => written.map(drop),
-        }
+        tolerate(&[ErrorKind::Forbidden], api.execute(&call).await).map(drop)
     }
 }

@@ -8,8 +8,7 @@ use serde_json::{Map, Value, json};
 
 use super::api::Pod;
 use super::leaving::PodRules;
-use super::{HeldUp, Worker, Workers, forces, volumes};
-use crate::pools::driver::PoolDriver;
+use super::{Worker, Workers, forces, volumes};
 use crate::pools::goal::PoolsGoal;
 use crate::pools::seen::Seen;
 
@@ -69,8 +68,8 @@ impl Seen {
         workers: &Workers,
         system_id: &str,
     ) -> Result<PodRules, Error> {
-        let rules = self.drain_rules.get(system_id);
-        PodRules::of_machine(&workers.api, rules.map_or(&[], Vec::as_slice)).await
+        let worker = self.cluster.worker(system_id);
+        PodRules::of_machine(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
     }
 
     /// Has the pods leave a server that is out of service since then, and says what stays. `found` has the uids of the pods that were there first: those that
@@ -126,28 +125,11 @@ impl Seen {
         let held_up = workers.empty(&worker, is_over && is_forced).await?;
         Ok(Some(Staying {
             why: match held_up {
-                Some(HeldUp { blocker, pods, .. }) => {
-                    let blocker = blocker.replace("pdb ", "the disruption budget ");
-                    format!("{blocker} keeps {}", pods.join(", "))
-                }
+                Some(held_up) => held_up.in_words(),
                 None if count == 1 => "a pod is still leaving".to_owned(),
                 None => format!("{count} pods are still leaving"),
             },
             is_late: is_over && !is_forced,
         }))
-    }
-}
-
-impl PoolDriver {
-    /// Adds the Nodes of the machines, if they are workers.
-    pub(in crate::pools) async fn add_workers(
-        &self,
-        goal: &PoolsGoal,
-        seen: &mut Seen,
-    ) -> Result<(), Error> {
-        if let Some(api) = &goal.kubernetes {
-            seen.workers = Some(Workers::see(api, seen, goal.document.as_ref()).await?);
-        }
-        Ok(())
     }
 }

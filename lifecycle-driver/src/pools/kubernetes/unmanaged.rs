@@ -52,9 +52,7 @@ impl Seen {
             "pods without a controller end for good with their node: {}",
             names.join(", ")
         );
-        Ok(Some(
-            Problem::of_error(&Error::refused(PODS_END, message)).into_warning(),
-        ))
+        Ok(Some(Problem::warning(PODS_END, message)))
     }
 }
 
@@ -65,5 +63,5 @@ fn described(pod: &Pod) -> String {
     } else {
         ""
     };
-    format!("{}{data}", pod.full_name())
+    format!("{}{data}", pod.metadata.full_name())
 }

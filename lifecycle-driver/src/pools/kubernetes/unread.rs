@@ -26,11 +26,12 @@ impl Seen {
             return Ok(Vec::new());
         };
         let mut warnings = Vec::new();
-        if let Some(why) = &self.unread_rules {
+        if let Some(why) = &self.cluster.unread_rules {
             let hint = "grant `list` on machinedrainrules in the group cluster.x-k8s.io to it";
             warnings.push(warning(why.clone(), hint));
         }
-        let has_rules = self.drain_rules.values().any(|rules| !rules.is_empty());
+        let mut servers = self.cluster.workers.iter();
+        let has_rules = servers.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
         let namespaces = has_rules.then_some(NAMESPACES);
         let wanted: Vec<&str> = ALWAYS.into_iter().chain(namespaces).collect();
         let answers = wanted.iter().map(|kind| workers.api.can("list", kind));

@@ -63,9 +63,7 @@ struct CsiVolume {
 fn claims(pods: &[Pod]) -> BTreeSet<String> {
     let running = pods.iter().filter(|pod| !pod.has_ended());
     let claims = running.flat_map(|pod| {
-        let Metadata {
-            namespace, name, ..
-        } = &pod.metadata;
+        let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
         pod.spec.volumes.iter().filter_map(move |volume| {
             let claim = match &volume.persistent_volume_claim {
                 Some(claim) => claim.claim_name.clone(),
@@ -115,13 +113,10 @@ impl ApiServer {
             let Some(claim) = spec.claim_ref else {
                 continue;
             };
-            let claim = format!("{}/{}", claim.namespace, claim.name);
+            let claim = claim.full_name();
             let of_node = spec.csi.is_some_and(|csi| {
-                let CsiVolume {
-                    driver,
-                    volume_handle,
-                } = csi;
-                attached.remove(&format!("kubernetes.io/csi/{driver}^{volume_handle}"))
+                let (driver, handle) = (csi.driver, csi.volume_handle);
+                attached.remove(&format!("kubernetes.io/csi/{driver}^{handle}"))
             });
             if by_driver.remove(&metadata.name) || of_node {
                 claimed.insert(claim.clone());

@@ -44,6 +44,17 @@ pub(super) struct Worker {
     pub(super) volumes: usize,
 }
 
+impl HeldUp {
+    /// `the disruption budget shop/web keeps shop/web-0`.
+    pub(super) fn in_words(&self) -> String {
+        let pods = self.pods.join(", ");
+        match self.blocker.strip_prefix("pdb ") {
+            Some(budget) => format!("the disruption budget {budget} keeps {pods}"),
+            None => format!("{} keeps {pods}", self.blocker),
+        }
+    }
+}
+
 impl api::Node {
     pub(super) fn ready(&self) -> Option<&api::Condition> {
         let mut conditions = self.status.conditions.iter();
@@ -219,7 +230,7 @@ impl Workers {
                 is_silent: worker.node.is_ready() == Tri::Unknown,
             });
             if first.blocker == blocker {
-                first.pods.push(pod.full_name());
+                first.pods.push(pod.metadata.full_name());
             }
         }
         Ok(held_up)

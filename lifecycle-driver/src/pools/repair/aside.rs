@@ -9,6 +9,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::cluster_manager::ClusterManager;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::driver::PoolDriver;
+use crate::tolerated::tolerate;
 
 /// How the names of these resource pools begin; that of the pool to which the server comes back follows.
 const ASIDE: &str = "palette-maas-repairs_";
@@ -27,19 +28,9 @@ impl PoolDriver {
     ) -> Result<(), Error> {
         if !pool_of(machine).starts_with(ASIDE) {
             let aside = format!("{ASIDE}{}", pool_of(machine));
-            match self
-                .maas
-                .resource_pools()
-                .create(&aside, &CreateResourcePool::new())
-                .await
-            {
-                Err(error)
-                    if matches!(
-                        error.kind(),
-                        ErrorKind::AlreadyExists | ErrorKind::BadRequest
-                    ) => {}
-                made => drop(made?),
-            }
+            let pools = self.maas.resource_pools();
+            let made = pools.create(&aside, &CreateResourcePool::new()).await;
+            tolerate(&[ErrorKind::AlreadyExists, ErrorKind::BadRequest], made)?;
             self.move_to(machine, aside).await?;
         }
         manager.replace(cluster, &machine.system_id).await
@@ -61,7 +52,7 @@ impl PoolDriver {
             return Ok(());
         }
         let filter = MachineFilter::new().pool(pools);
-        let machines = self.maas.machines().list(&filter).await?.complete()?;
+        let machines = self.machines(&filter).await?;
         for machine in machines {
             let why = "it was taken from its cluster to be repaired".to_owned();
             let known = &mut kept.repairs.to_be_marked;

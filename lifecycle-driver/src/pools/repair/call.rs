@@ -84,7 +84,7 @@ impl PoolDriver {
     ) -> BoxFuture<'a, Result<Servers, Error>> {
         Box::pin(async move {
             let filter = MachineFilter::new().hostname([hostname.to_owned()]);
-            let found = self.maas.machines().list(&filter).await?.complete()?;
+            let found = self.machines(&filter).await?;
             let Some(owner) = found.iter().find_map(owner_of) else {
                 let message = format!("{hostname} belongs to no machine pools");
                 return Err(Error::new(ErrorKind::NotFound, message));
@@ -154,8 +154,8 @@ impl PoolDriver {
     ) -> Result<RepairPreview, Error> {
         let seen = self.look_with_workers(goal).await?;
         let name = &goal.spec.id;
-        seen.held(name)?;
-        seen.check_pause(name)?;
+        seen.held()?;
+        seen.check_pause()?;
         let known: Vec<&str> = seen.ours().map(|(it, _)| &*it.hostname).collect();
         if let Some(unknown) = options.machines.iter().find(|it| !known.contains(&&***it)) {
             let message = format!("{name} has no server {unknown}");
@@ -202,15 +202,14 @@ impl PoolDriver {
         }
         // It looks after the servers until then, too.
         let first_s = cares.iter().filter_map(|care| care.repair.first_s()).min();
-        if let (Some(given_up_s), Some(first_s)) = (seen.given_up_s, first_s)
+        if let (Some(given_up_s), Some(first_s)) = (seen.cluster.given_up_s, first_s)
             && given_up_s <= first_s
         {
             let (given_up, first) = (duration_text(given_up_s), duration_text(first_s));
             let message = format!(
                 "the health check of {name} replaces a silent server after {given_up}, before anything is tried with it after {first}"
             );
-            let error = Error::refused(REPLACED, message);
-            warnings.push(Problem::of_error(&error).into_warning());
+            warnings.push(Problem::warning(REPLACED, message));
         }
         Ok(RepairPreview {
             name: name.clone(),

@@ -2,56 +2,41 @@
 
 use sdk_transport::Error;
 
-use super::runs::Ended;
 use crate::Problem;
-use crate::operation::Reporter;
-use crate::pools::between_polls::BetweenPolls;
-use crate::pools::driver::PoolDriver;
-use crate::pools::goal::PoolsGoal;
-use crate::pools::seen::Seen;
+use crate::pools::poll::Poll;
 use crate::pools::service::Repaired;
 
-impl PoolDriver {
+impl Poll<'_> {
     /// Tells what has become of steps that are over.
-    pub(super) async fn end_repairs(
-        &self,
-        goal: &PoolsGoal,
-        seen: &Seen,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
-        kept.repairs.next_ms = None;
-        kept.repairs.just_ended.clear();
-        for ended in std::mem::take(&mut kept.repairs.ended) {
-            let Ended {
-                system_id,
-                hostname,
-                request,
-                outcome,
-            } = ended;
-            kept.repairs.at.remove(&system_id);
-            kept.repairs.just_ended.insert(system_id.clone());
-            let failure = match outcome {
+    pub(super) async fn end_repairs(&mut self) -> Result<(), Error> {
+        self.kept.repairs.next_ms = None;
+        self.kept.repairs.just_ended.clear();
+        for ended in std::mem::take(&mut self.kept.repairs.ended) {
+            let (system_id, hostname) = (ended.system_id, ended.hostname);
+            self.kept.repairs.at.remove(&system_id);
+            self.kept.repairs.just_ended.insert(system_id.clone());
+            let failure = match ended.outcome {
                 Repaired::IsBack => {
-                    kept.repairs.named.remove(&hostname);
-                    kept.repairs.back.insert(hostname.clone());
+                    self.kept.repairs.named.remove(&hostname);
+                    self.kept.repairs.back.insert(hostname.clone());
                     None
                 }
                 Repaired::ByOther => {
-                    report.step(format!("another program looks after {hostname}"));
+                    self.report
+                        .step(format!("another program looks after {hostname}"));
                     continue;
                 }
-                Repaired::Not(error) | Repaired::HasFailed(error) => Some(error),
+                Repaired::Not(error) => Some(error),
             };
-            if let Some(request) = request {
-                self.answer(&request, goal, seen, &system_id, failure.as_ref())
-                    .await?;
+            if let Some(label) = ended.label {
+                self.answer(&label, &system_id, failure.as_ref()).await?;
             }
             if let Some(error) = failure {
                 // What it advises is for those who service a server themselves.
-                report.warn(Problem::of_error(&error).into_warning().hint(""));
+                self.report
+                    .warn(Problem::of_error(&error).into_warning().hint(""));
             }
         }
-        self.mark_free(kept).await
+        self.driver.mark_free(self.kept).await
     }
 }

@@ -7,36 +7,29 @@ use sdk_transport::Error;
 
 use super::care::Care;
 use super::note::RepairNote;
-use super::runs::Request;
 use super::unhealthy::Unhealthy;
-use crate::operation::Reporter;
-use crate::pools::between_polls::BetweenPolls;
-use crate::pools::driver::PoolDriver;
-use crate::pools::goal::PoolsGoal;
 use crate::pools::marks::REMOVED;
-use crate::pools::seen::Seen;
+use crate::pools::poll::Poll;
 use crate::pools::service::ToRepair;
 
 /// A restart that was asked for and not possible is tried again after this time.
 const AGAIN_AFTER_MS: Millis = 3_600_000;
 
-impl PoolDriver {
+impl Poll<'_> {
     /// Does what is asked for by labels on the nodes of a pool, if there is room for it.
     pub(super) async fn answer_requests(
-        &self,
+        &mut self,
         care: &Care,
-        goal: &PoolsGoal,
-        seen: &Seen,
+
         found: &mut Unhealthy<'_>,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
     ) -> Result<(), Error> {
+        let (driver, seen, report) = (self.driver, self.seen, self.report);
         let Some(workers) = &seen.workers else {
             return Ok(());
         };
         for (machine, owner) in seen.ours() {
             let id = &machine.system_id;
-            if owner.pool.as_ref() != Some(&care.pool) || kept.repairs.is_at(id) {
+            if owner.pool.as_ref() != Some(&care.pool) || self.kept.repairs.is_at(id) {
                 continue;
             }
             let asks = |label: &str| {
@@ -47,20 +40,18 @@ impl PoolDriver {
                 if machine.workload_annotations.contains_key(REMOVED) {
                     continue;
                 }
-                let why = match self.why_refused(care, seen, machine, found, true) {
+                let why = match self.why_refused(care, machine, found, true) {
                     Some(why) => Some(why),
-                    None => self.why_not_replaced(machine).await?,
+                    None => driver.why_not_replaced(machine).await?,
                 };
                 match why {
                     None => {
                         let why = format!("the label {key} asks for another server");
-                        self.set_aside(goal, seen, machine, &why, kept, report)
-                            .await?;
+                        self.set_aside(machine, &why).await?;
                         found.leaves(id);
                     }
                     Some(why) => {
-                        self.refuse(seen, machine, "NotReplaced", &why, kept, report)
-                            .await?;
+                        self.refuse(machine, "NotReplaced", &why).await?;
                     }
                 }
                 continue;
@@ -75,21 +66,20 @@ impl PoolDriver {
             if let Some((at_ms, before)) = &note.asked {
                 if *before != boot_id && workers.why_not_ready(id).is_none() {
                     // It has started since, and a program has ended before it could say so.
-                    self.answer(&Request { key }, goal, seen, id, None).await?;
+                    self.answer(&key, id, None).await?;
                     continue;
                 }
                 if seen.at_ms.saturating_sub(*at_ms) < AGAIN_AFTER_MS {
-                    kept.repairs.is_due_at(at_ms + AGAIN_AFTER_MS);
+                    self.kept.repairs.is_due_at(at_ms + AGAIN_AFTER_MS);
                     continue;
                 }
             }
-            let why = match self.why_refused(care, seen, machine, found, false) {
+            let why = match self.why_refused(care, machine, found, false) {
                 Some(why) => Some(why),
-                None => self.why_not_repaired(seen, machine).await?,
+                None => driver.why_not_repaired(seen, machine).await?,
             };
             if let Some(why) = why {
-                self.refuse(seen, machine, "NotRestarted", &why, kept, report)
-                    .await?;
+                self.refuse(machine, "NotRestarted", &why).await?;
                 continue;
             }
             report.step(format!(
@@ -97,7 +87,7 @@ impl PoolDriver {
                 machine.hostname
             ));
             note.asked = Some((seen.at_ms, boot_id));
-            self.remember(goal, seen, machine, &note).await?;
+            self.remember(machine, &note).await?;
             let server = ToRepair {
                 system_id: id.clone(),
                 hostname: machine.hostname.clone(),
@@ -107,8 +97,9 @@ impl PoolDriver {
                 may_cut_power: care.repair.power_cycle_after_s.is_some(),
             };
             found.leaves(id);
-            kept.repairs
-                .begin(self, goal, server, Some(Request { key }), report);
+            self.kept
+                .repairs
+                .begin(driver, self.goal, server, Some(key), report);
         }
         Ok(())
     }
@@ -117,7 +108,7 @@ impl PoolDriver {
     fn why_refused(
         &self,
         care: &Care,
-        seen: &Seen,
+
         machine: &Machine,
         found: &Unhealthy<'_>,
         is_replaced: bool,
@@ -125,7 +116,7 @@ impl PoolDriver {
         let others = found.others(&machine.system_id);
         if machine.locked {
             Some("it is locked".to_owned())
-        } else if seen.is_in_maintenance(machine) {
+        } else if self.seen.is_in_maintenance(machine) {
             Some("somebody works on it".to_owned())
         } else if others >= care.max_parallel {
             let most = care.max_parallel;
@@ -133,32 +124,24 @@ impl PoolDriver {
                 "{others} others of {} are away, and {most} may be",
                 care.pool
             ))
-        } else if is_replaced && seen.only_restarts.is_some() {
-            seen.only_restarts.clone()
+        } else if is_replaced {
+            self.seen.cluster.only_restarts.clone()
         } else {
             None
         }
     }
 
     /// Says on the node, and here, why nothing is done. The label stays.
-    async fn refuse(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-        reason: &str,
-        why: &str,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<(), Error> {
+    async fn refuse(&mut self, machine: &Machine, reason: &str, why: &str) -> Result<(), Error> {
         let words = format!(
             "{} is asked for by a label and stays as it is: {why}",
             machine.hostname
         );
-        if kept.tell_once(words, report)
-            && let Some(workers) = &seen.workers
+        if self.kept.tell_once(words, self.report)
+            && let Some(workers) = &self.seen.workers
         {
             workers
-                .say(&machine.system_id, reason, why, seen.at_ms)
+                .say(&machine.system_id, reason, why, self.seen.at_ms)
                 .await?;
         }
         Ok(())
@@ -166,27 +149,27 @@ impl PoolDriver {
 
     /// Takes the label away after a restart, or says on the node why there was none.
     pub(super) async fn answer(
-        &self,
-        request: &Request,
-        goal: &PoolsGoal,
-        seen: &Seen,
+        &mut self,
+        label: &str,
+
         system_id: &str,
         failure: Option<&Error>,
     ) -> Result<(), Error> {
-        let (Some(workers), Some(machine)) = (&seen.workers, seen.machine(system_id)) else {
+        let (Some(workers), Some(machine)) = (&self.seen.workers, self.seen.machine(system_id))
+        else {
             return Ok(());
         };
         if let Some(error) = failure {
             let why = error.message();
             return workers
-                .say(system_id, "NotRestarted", why, seen.at_ms)
+                .say(system_id, "NotRestarted", why, self.seen.at_ms)
                 .await;
         }
-        workers.take_label_away(system_id, &request.key).await?;
+        workers.take_label_away(system_id, label).await?;
         let note = RepairNote {
             asked: None,
             ..RepairNote::of(machine)
         };
-        self.remember(goal, seen, machine, &note).await
+        self.remember(machine, &note).await
     }
 }

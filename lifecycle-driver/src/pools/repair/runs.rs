@@ -14,18 +14,12 @@ use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::service::{Repaired, ToRepair};
 
-/// Who has asked for a restart.
-pub(super) struct Request {
-    /// The key of the label.
-    pub(super) key: String,
-}
-
 /// A step that is over.
 pub(super) struct Ended {
     pub(super) system_id: String,
     pub(super) hostname: String,
-    /// Who has asked for it.
-    pub(super) request: Option<Request>,
+    /// The key of the label that has asked for it.
+    pub(super) label: Option<String>,
     pub(super) outcome: Repaired,
 }
 
@@ -138,7 +132,7 @@ impl Repairs {
         driver: &PoolDriver,
         goal: &PoolsGoal,
         server: ToRepair,
-        request: Option<Request>,
+        label: Option<String>,
         report: &Reporter,
     ) {
         let (driver, goal, report) = (driver.clone(), goal.clone(), report.clone());
@@ -149,7 +143,7 @@ impl Repairs {
             Ended {
                 system_id,
                 hostname,
-                request,
+                label,
                 outcome,
             }
         }));

@@ -8,14 +8,11 @@ use super::care::Care;
 use super::note::{REPAIR, RepairNote};
 use crate::Problem;
 use crate::look::count;
-use crate::operation::Reporter;
-use crate::pools::between_polls::BetweenPolls;
 use crate::pools::codes::LEFT_ALONE;
-use crate::pools::driver::PoolDriver;
-use crate::pools::goal::PoolsGoal;
 use crate::pools::lost_notes::RELEASE;
 use crate::pools::marks::{JOINED, LEAVING, REMOVED};
-use crate::pools::seen::{RETURNING, Seen, is_running};
+use crate::pools::poll::Poll;
+use crate::pools::seen::{RETURNING, is_running};
 use crate::pools::service::{is_under_way, repair_left};
 use crate::pools::whose::commented;
 
@@ -28,8 +25,7 @@ pub(super) struct Silent<'s> {
     /// Somebody wants it repaired, whatever it answers.
     pub(super) is_named: bool,
     pub(super) is_silent: bool,
-    /// Whether its turn in this poll is over.
-    pub(super) is_looked_at: bool,
+
     pub(super) note: RepairNote,
 }
 
@@ -75,21 +71,14 @@ impl Unhealthy<'_> {
             names.join(", ")
         );
         let hint = "the network is the likelier cause; `max_unhealthy` says how many may be silent";
-        let error = Error::refused(LEFT_ALONE, message).with_hint(hint);
-        Some(Problem::of_error(&error).into_warning())
+        Some(Problem::warning(LEFT_ALONE, message).hint(hint))
     }
 }
 
-impl PoolDriver {
+impl<'s> Poll<'s> {
     /// Looks for the servers of a pool that do not answer, and notes since when.
-    pub(super) async fn unhealthy<'s>(
-        &self,
-        care: &Care,
-        goal: &PoolsGoal,
-        seen: &'s Seen,
-        kept: &mut BetweenPolls,
-        report: &Reporter,
-    ) -> Result<Unhealthy<'s>, Error> {
+    pub(super) async fn unhealthy(&mut self, care: &Care) -> Result<Unhealthy<'s>, Error> {
+        let (goal, seen) = (self.goal, self.seen);
         let mut found = Unhealthy::default();
         for (machine, owner) in seen.ours() {
             let notes = &machine.workload_annotations;
@@ -99,17 +88,21 @@ impl PoolDriver {
             }
             if !is_in_use {
                 let why = format!("it is {}", machine.status_name);
-                kept.repairs.give_up(&machine.hostname, &why);
-                kept.repairs.installed_anew.remove(&machine.system_id);
+                self.kept.repairs.give_up(&machine.hostname, &why);
+                self.kept.repairs.installed_anew.remove(&machine.system_id);
                 continue;
             }
             found.total += 1;
-            let is_left = !kept.repairs.is_at(&machine.system_id)
+            let is_left = !self.kept.repairs.is_at(&machine.system_id)
                 && repair_left(machine, seen.at_ms).is_some();
             let is_moving = notes.contains_key(LEAVING)
                 || notes.contains_key(REMOVED)
-                || kept.repairs.is_at(&machine.system_id)
-                || kept.repairs.to_be_marked.contains_key(&machine.system_id)
+                || self.kept.repairs.is_at(&machine.system_id)
+                || self
+                    .kept
+                    .repairs
+                    .to_be_marked
+                    .contains_key(&machine.system_id)
                 || is_under_way(notes);
             if is_moving && !is_left {
                 found.moving += 1;
@@ -118,21 +111,17 @@ impl PoolDriver {
             if machine.locked || !is_left && seen.is_in_maintenance(machine) {
                 found.resting += 1;
                 let why = "it is locked, or somebody works on it";
-                kept.repairs.give_up(&machine.hostname, why);
+                self.kept.repairs.give_up(&machine.hostname, why);
                 continue;
             }
             let why = match seen.unready.get(&machine.system_id) {
                 Some(unready) => Some(unready.why.clone()),
-                None if !is_running(machine) => {
-                    let (status, power) = (&machine.status_name, &machine.power_state);
-                    Some(format!("it is {status} and {power}"))
-                }
-                None if goal.document.is_none() => {
-                    self.why_unready(goal, seen, machine, owner).await
+                None if !is_running(machine) || goal.document.is_none() => {
+                    self.driver.why_unready(goal, seen, machine, owner).await
                 }
                 None => None,
             };
-            let is_named = kept.repairs.named.contains(&machine.hostname);
+            let is_named = self.kept.repairs.named.contains(&machine.hostname);
             if care.only_named && !is_named {
                 continue;
             }
@@ -142,19 +131,20 @@ impl PoolDriver {
                 .or_else(|| is_left.then(|| "it was being repaired".to_owned()))
                 .or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
             let Some(why) = why else {
-                kept.repairs.given_up.remove(&machine.hostname);
+                self.kept.repairs.given_up.remove(&machine.hostname);
                 if note.since_ms.take().is_some() {
-                    report.step(format!("{} answers again", machine.hostname));
-                    self.remember(goal, seen, machine, &note).await?;
+                    self.report
+                        .step(format!("{} answers again", machine.hostname));
+                    self.remember(machine, &note).await?;
                 }
                 continue;
             };
             let since_ms = match note.since_ms {
                 Some(since_ms) => since_ms,
                 None => {
-                    note = self.tried_before(machine, seen).await?.unwrap_or(note);
+                    note = self.tried_before(machine).await?.unwrap_or(note);
                     note.since_ms = Some(seen.at_ms);
-                    self.remember(goal, seen, machine, &note).await?;
+                    self.remember(machine, &note).await?;
                     seen.at_ms
                 }
             };
@@ -164,7 +154,7 @@ impl PoolDriver {
                 since_ms,
                 is_named,
                 is_silent,
-                is_looked_at: false,
+
                 note,
             });
         }
@@ -173,17 +163,13 @@ impl PoolDriver {
     }
 
     /// What was tried with a machine before it was given back last.
-    async fn tried_before(
-        &self,
-        machine: &Machine,
-        seen: &Seen,
-    ) -> Result<Option<RepairNote>, Error> {
+    async fn tried_before(&mut self, machine: &Machine) -> Result<Option<RepairNote>, Error> {
         if machine.workload_annotations.contains_key(REPAIR) {
             return Ok(None);
         }
-        let event = self.last_event(&machine.system_id, RELEASE).await?;
+        let event = self.driver.last_event(&machine.system_id, RELEASE).await?;
         let text = event.and_then(|event| commented(&event.description, REPAIR));
         let note: Option<RepairNote> = text.and_then(|text| serde_json::from_str(&text).ok());
-        Ok(note.map(|note| note.fresh(seen.at_ms)))
+        Ok(note.map(|note| note.fresh(self.seen.at_ms)))
     }
 }

@@ -13,6 +13,7 @@ use crate::operation::Reporter;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
+use crate::pools::poll::Poll;
 
 struct Mending<'a> {
     driver: &'a PoolDriver,
@@ -50,10 +51,8 @@ impl Backend for Mending<'_> {
 
     async fn observe(&mut self, report: &Reporter) -> Result<bool, Error> {
         let seen = Box::pin(self.driver.look_with_workers(self.goal)).await?;
-        let tending = self
-            .driver
-            .tend_silent(self.goal, &seen, &mut self.kept, report);
-        Box::pin(tending).await?;
+        let mut poll = Poll::new(self.driver, self.goal, &seen, &mut self.kept, report);
+        Box::pin(poll.tend_silent()).await?;
         Ok(self.kept.repairs.is_done())
     }
 

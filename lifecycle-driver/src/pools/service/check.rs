@@ -5,9 +5,7 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 use lifecycle_core::spec::{PoolsDocument, fingerprint};
 use lifecycle_core::{Owner, ms_of};
-use maas_client::{
-    Machine, NodeStatus, ResultType, Script, ScriptResult, ScriptResultFilter, ScriptSet,
-};
+use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
 use sdk_transport::{Error, ErrorKind};
 
 use super::note::{Job, Note, Phase, is_under_way};
@@ -17,7 +15,7 @@ use crate::pools::codes::{LEFT_ALONE, NOT_SERVICED, REPLACED};
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::hooks::Hook;
-use crate::pools::scripts::{is_called, is_good};
+use crate::pools::scripts::{is_good, unknown_tests};
 use crate::pools::seen::Seen;
 use crate::problem::refused_all;
 use crate::{Agreement, Problem, Purpose};
@@ -53,8 +51,8 @@ impl PoolDriver {
     ) -> Result<ServiceWork, Error> {
         let name = &goal.spec.id;
         let seen = self.look_with_workers(goal).await?;
-        seen.held(name)?;
-        seen.check_pause(name)?;
+        seen.held()?;
+        seen.check_pause()?;
         let mut blockers = unknown_pools(goal, options);
         let job = Job::of(options);
         let scripts = self.scripts(&job.tests).await?;
@@ -64,18 +62,13 @@ impl PoolDriver {
                 "only tests leave results in MAAS by which older ones are known".to_owned();
             blockers.push(refusal(message, "name tests, or service all servers"));
         }
-        if let Some(why) = seen
-            .only_restarts
-            .as_ref()
-            .filter(|_| !job.tests.is_empty())
-        {
+        let (cluster, has_tests) = (&seen.cluster, !job.tests.is_empty());
+        if has_tests && let Some(why) = &cluster.only_restarts {
             blockers.push(refusal(why.clone(), "its servers can be restarted"));
         }
-        if !job.tests.is_empty() && self.maas.whoami().await?.is_no_administrator() {
-            let error = Error::new(
-                ErrorKind::Forbidden,
-                "only administrators of MAAS may test servers",
-            );
+        if has_tests && self.maas.whoami().await?.is_no_administrator() {
+            let message = "only administrators of MAAS may test servers";
+            let error = Error::new(ErrorKind::Forbidden, message);
             blockers.push(Problem::of_error(&error.with_hint("use the key of one")));
         }
         let hosts = self.vm_hosts().await?;
@@ -139,11 +132,9 @@ impl PoolDriver {
                 blockers.push(Problem::of_error(&shut_down::refused(&names)));
             }
         }
-        warnings.extend(seen.replaces.clone().map(|message| Problem {
-            code: REPLACED.to_owned(),
-            ..warning(message)
-        }));
-        if let Some(why) = &seen.busy {
+        let replaces = cluster.replaces.iter();
+        warnings.extend(replaces.map(|message| Problem::warning(REPLACED, message)));
+        if let Some(why) = &cluster.busy {
             warnings.push(warning(format!("the first server waits: {why}")));
         }
         if let Some(workers) = &seen.workers {
@@ -175,6 +166,7 @@ impl PoolDriver {
         let is_next = |machine: &Machine| turns.iter().any(|it| it.system_id == machine.system_id);
         let agreement = Agreement::new(Purpose::Service, name, self.place(), fingerprint(options))
             .of_machines(&seen, is_next);
+        let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
         Ok(ServiceWork {
             preview: ServicePreview {
                 name: name.clone(),
@@ -186,7 +178,7 @@ impl PoolDriver {
                 most_s: rounds.saturating_mul(turn_s),
             },
             turns,
-            stranded: seen.stranded,
+            stranded: stranded.map(|it| it.system_id.clone()).collect(),
         })
     }
 
@@ -254,14 +246,8 @@ impl PoolDriver {
         let Some(older_than_s) = options.older_than_s else {
             return Ok(false);
         };
-        let since_ms = self
-            .clock
-            .now()
-            .as_millisecond()
-            .saturating_sub(ms_of(older_than_s));
-        let filter = ScriptResultFilter::new().kind(ResultType::Testing);
-        let machine = self.maas.machine(&machine.system_id);
-        let sets = machine.script_results(&filter).await?.complete()?;
+        let since_ms = self.now_ms().saturating_sub(ms_of(older_than_s));
+        let sets = self.test_results(&machine.system_id).await?;
         let passed = |script: &Script| {
             sets.iter().any(|set| {
                 // One for each disk that it tests.
@@ -315,11 +301,7 @@ fn unknown_pools(goal: &PoolsGoal, options: &ServiceOptions) -> Vec<Problem> {
 
 /// Scripts that there are not, and those that would cost a server in use its disks or its addresses.
 fn unfit(job: &Job, scripts: &[Script]) -> Vec<Problem> {
-    let missing = job
-        .tests
-        .iter()
-        .filter(|test| !scripts.iter().any(|it| is_called(it, test)));
-    let missing = missing.map(|test| {
+    let missing = unknown_tests(&job.tests, scripts).map(|test| {
         let message = format!("MAAS has no testing script {test}");
         let hint = "`palette-maas maas scripts list` shows all of them";
         refusal(message, hint)
@@ -385,7 +367,8 @@ fn no_room(away: &[String], at_once: usize) -> Option<Problem> {
 
 /// Why a server has no turn.
 pub(in crate::pools) fn left_out(seen: &Seen, machine: &Machine) -> Option<String> {
-    if let Some(why) = seen.left_out.get(&machine.system_id) {
+    let worker = seen.cluster.worker(&machine.system_id);
+    if let Some(why) = worker.and_then(|it| it.left_out.as_ref()) {
         Some(why.clone())
     } else if ["", "manual"].contains(&&*machine.power_type) {
         Some("MAAS cannot switch it".to_owned())
@@ -399,7 +382,7 @@ pub(in crate::pools) fn left_alone(machine: &Machine, why: &str) -> Problem {
 }
 
 fn warning(message: String) -> Problem {
-    Problem::of_error(&Error::refused(LEFT_ALONE, message)).into_warning()
+    Problem::warning(LEFT_ALONE, message)
 }
 
 /// `0:30:00`, or `2 days, 0:00:00`.

@@ -2,7 +2,6 @@
 //!
 //! What is done with a server is noted on it in MAAS, so that the same call goes on after an interruption with those that are left.
 
-mod autoscaler;
 mod call;
 mod check;
 mod note;
@@ -28,6 +27,7 @@ use super::file::PoolsFile;
 use super::goal::PoolsGoal;
 use super::program::OwnProgram;
 use crate::agreement::plan_changed;
+use crate::look::count;
 use crate::operation::{Operation, Reporter};
 use crate::problem::refused_all;
 
@@ -105,7 +105,7 @@ impl PoolDriver {
             program: own.program.to_string(),
             out: Mutex::default(),
         };
-        let (done, most_s) = (work.preview.done.len(), work.preview.most_s);
+        let (done, most_s) = (count(work.preview.done.iter()), work.preview.most_s);
         let left_out = service.run(work.turns, done, most_s).await?;
         machines.retain(|hostname| !left_out.contains(hostname));
         if !more.is_empty() {

@@ -17,6 +17,7 @@ use crate::pools::codes::NOT_SERVICED;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
 use crate::pools::hooks::Hook;
+use crate::pools::kubernetes::Workers;
 use crate::pools::seen::{Seen, is_running};
 
 impl PoolDriver {
@@ -30,7 +31,9 @@ impl PoolDriver {
             Some(manager) => self.look_at_cluster(name, &**manager).await?,
             None => Seen::look(self, name, None).await?,
         };
-        self.add_workers(goal, &mut seen).await?;
+        if let Some(api) = &goal.kubernetes {
+            seen.workers = Some(Workers::see(api, &seen, goal.document.as_ref()).await?);
+        }
         Ok(seen)
     }
 
@@ -46,11 +49,7 @@ impl PoolDriver {
             let (status, power) = (&machine.status_name, &machine.power_state);
             return Some(format!("it is {status} and {power}"));
         }
-        let template = owner
-            .pool
-            .as_ref()
-            .and_then(|pool| goal.templates.get(pool));
-        let port = template.and_then(|template| template.ready.port);
+        let port = goal.template_of(owner).and_then(|it| it.ready.port);
         let why = self.why_not(&seen.node_seen(machine, owner), port).await;
         why.or_else(|| seen.workers.as_ref()?.why_not_ready(&machine.system_id))
     }
@@ -58,7 +57,7 @@ impl PoolDriver {
     /// Whether anything says when this server has started.
     pub(super) fn can_tell(&self, goal: &PoolsGoal, seen: &Seen, system_id: &str) -> bool {
         let owner = seen.owners.get(system_id);
-        let template = owner.and_then(|owner| goal.templates.get(owner.pool.as_ref()?));
+        let template = owner.and_then(|owner| goal.template_of(owner));
         let has_port = template.is_some_and(|template| template.ready.port.is_some());
         has_port || seen.workers.is_some() || self.hooks.has(Hook::IsReady)
     }
@@ -67,8 +66,7 @@ impl PoolDriver {
 impl Service<'_> {
     /// Why a server has no turn after all: somebody else has taken it since the call began.
     fn why_taken(&self, seen: &Seen, next: &Waiting) -> Option<String> {
-        let mut ours = seen.ours();
-        let Some((machine, owner)) = ours.find(|(it, _)| it.system_id == next.system_id) else {
+        let Some((machine, owner)) = seen.held_machine(&next.system_id) else {
             return Some(format!("it does not belong to {} any more", seen.name));
         };
         let is_taken = is_under_way(&machine.workload_annotations);
@@ -130,7 +128,7 @@ impl Service<'_> {
         });
         let unready = join_all(others).await.into_iter().flatten().next();
         let at_once = self.options.at_once();
-        match (&seen.busy, unready) {
+        match (&seen.cluster.busy, unready) {
             (Some(why), _) => Missing::Server(String::new(), why.clone()),
             (None, Some((machine, owner, why))) => {
                 let pool = owner.pool.clone().unwrap_or_default();

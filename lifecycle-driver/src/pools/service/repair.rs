@@ -41,10 +41,8 @@ pub(in crate::pools) enum Repaired {
     IsBack,
     /// Another program is at it.
     ByOther,
-    /// It does not answer yet, or has not left its pods.
+    /// It does not answer yet, has not left its pods, or its tests say why it does not answer.
     Not(Error),
-    /// Its tests say why it does not.
-    HasFailed(Error),
 }
 
 /// The step that a program was at with a server when it ended.
@@ -124,11 +122,11 @@ impl Turn<'_> {
         let outcome = Box::pin(self.run(begun)).await;
         match outcome {
             Err(error) if error.code() == OTHER_PROGRAM => Repaired::ByOther,
-            Err(error) => match self.leave_off().await {
-                Ok(false) => Repaired::HasFailed(error),
+            Err(error) => {
                 // Whatever is still noted on it is found by the next program, which goes on.
-                Ok(true) | Err(_) => Repaired::Not(error),
-            },
+                drop(self.leave_off().await);
+                Repaired::Not(error)
+            }
             Ok(()) => match self.forget_turn().await {
                 Ok(()) => Repaired::IsBack,
                 Err(error) => Repaired::Not(error),
@@ -141,7 +139,7 @@ impl Turn<'_> {
         if self.service.job.repair.is_none() {
             return Ok(());
         }
-        self.service.driver.clock.sleep(CLAIMED_WITHIN).await;
+        self.driver.clock.sleep(CLAIMED_WITHIN).await;
         let machine = self.machine().get().await?;
         let note = Note::read(&machine.workload_annotations);
         if note.is_some_and(|note| note.by == self.service.program) {
@@ -158,23 +156,21 @@ impl Turn<'_> {
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
-        self.service
-            .report
+        self.report
             .begin(format!("cutting the power of {name}"))
             .await;
-        let gate = self.service.driver.gate();
+        let gate = self.driver.gate();
         gate.power_off(&machine, &PowerOffOptions::new()).await?;
         let waiting = within(OFF_WITHIN_S);
         let off = self.machine().wait_power(PowerState::Off, &waiting).await;
         off.map(drop)
     }
 
-    /// After a step that has not helped: whether the server may go on as it is.
-    async fn leave_off(&self) -> Result<bool, Error> {
+    /// After a step that has not helped: the server goes on as it is, unless it has failed its tests.
+    async fn leave_off(&self) -> Result<(), Error> {
         let machine = self.machine().get().await?;
         if machine.status == NodeStatus::FailedTesting {
-            self.forget_turn().await?;
-            return Ok(false);
+            return self.forget_turn().await;
         }
         if machine.status == NodeStatus::Deployed && machine.power_state == PowerState::Off {
             let started = self.machine().power_on(&PowerOnOptions::new()).await;
@@ -186,14 +182,13 @@ impl Turn<'_> {
             }
         }
         self.cordon(false).await?;
-        self.forget_turn().await?;
-        Ok(true)
+        self.forget_turn().await
     }
 
     async fn forget_turn(&self) -> Result<(), Error> {
         self.hold(false).await?;
         self.service.note_out(&self.hostname, false);
         let marks = vec![(SERVICE, String::new())];
-        self.service.driver.mark(&self.system_id, marks).await
+        self.driver.mark(&self.system_id, marks).await
     }
 }

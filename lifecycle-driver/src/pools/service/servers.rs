@@ -1,15 +1,15 @@
 //! Whose servers are serviced. Workers of a cluster that others keep are handled like machines of pools, while its manager is held off.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{ClusterSpec, Owner, PoolSpec};
-use maas_client::MachineFilter;
+use maas_client::{Client, MachineFilter};
 use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::options::{ServiceOptions, ServicePreview, ServicedPools};
+use crate::agreement::Bounds;
 use crate::cluster_manager::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::pools::driver::PoolDriver;
@@ -19,7 +19,7 @@ use crate::pools::hooks::{Hooks, hook_setters};
 use crate::pools::marks::JOINED;
 use crate::pools::questions::{Answers, Question};
 use crate::pools::seen::Seen;
-use crate::{Agreement, Operation};
+use crate::{Agreement, Operation, WatchOptions};
 
 /// Servers that are serviced in turns, restarted or tested with scripts of MAAS: those of machine pools, or the workers of a running cluster.
 ///
@@ -60,10 +60,15 @@ impl Servers {
         }
     }
 
-    pub(crate) fn of_cluster(cluster: &str, manager: Arc<dyn ClusterManager>) -> Self {
-        let (maas, watch) = (manager.maas().clone(), manager.watch().clone());
-        let mut driver = PoolDriver::new(maas).watch(watch);
-        driver.bounds = manager.bounds().clone();
+    pub(crate) fn of_cluster(
+        cluster: &str,
+        manager: Arc<dyn ClusterManager>,
+        maas: &Client,
+        watch: &WatchOptions,
+        bounds: &Bounds,
+    ) -> Self {
+        let mut driver = PoolDriver::new(maas.clone()).watch(watch.clone());
+        driver.bounds = bounds.clone();
         Self {
             driver,
             whose: Whose::Cluster(cluster.to_owned(), manager),
@@ -138,7 +143,10 @@ impl Servers {
         let (cluster, manager) = match &self.whose {
             Whose::Pools(file) => return PoolsGoal::described(file),
             Whose::Cluster(cluster, manager) => (cluster, manager),
-            Whose::Undescribed(name) => return self.driver.undescribed(name).await,
+            Whose::Undescribed(name) => {
+                let seen = Seen::look(&self.driver, name, None).await?;
+                return Ok(PoolsGoal::without_document(seen.empty_pools()));
+            }
         };
         let seen = manager.workers(cluster).await?;
         let kubeconfig = manager.kubeconfig(cluster).await?;
@@ -157,19 +165,6 @@ impl Servers {
 }
 
 impl PoolDriver {
-    /// What machines say of their pools.
-    async fn undescribed(&self, name: &str) -> Result<PoolsGoal, Error> {
-        let seen = Seen::look(self, name, None).await?;
-        let pools = seen.ours().filter_map(|(_, owner)| owner.pool.clone());
-        let pools: BTreeSet<String> = pools.collect();
-        let mut spec = ClusterSpec::new(name);
-        spec.workers = pools
-            .into_iter()
-            .map(|pool| PoolSpec::worker(pool, 0))
-            .collect();
-        Ok(PoolsGoal::without_document(spec))
-    }
-
     /// The workers of a cluster, as machines of its pools.
     pub(super) async fn look_at_cluster(
         &self,
@@ -177,38 +172,33 @@ impl PoolDriver {
         manager: &dyn ClusterManager,
     ) -> Result<Seen, Error> {
         let mut seen = Seen::empty(self, cluster);
-        let found = manager.workers(cluster).await?;
-        (seen.busy, seen.only_restarts) = (found.busy, found.only_restarts);
-        seen.given_up_s = found.given_up_s;
-        (seen.replaces, seen.unread_rules) = (found.replaces, found.unread_rules);
-        if found.workers.is_empty() {
-            return Ok(seen);
-        }
+        let mut found = manager.workers(cluster).await?;
         let ids = found.workers.iter().map(|worker| worker.system_id.clone());
-        let filter = MachineFilter::new().system_id(ids.collect::<Vec<_>>());
-        let mut machines = self.maas.machines().list(&filter).await?.complete()?;
-        for worker in found.workers {
-            let is_it = |it: &maas_client::Machine| it.system_id == worker.system_id;
-            let Some(place) = machines.iter().position(is_it) else {
+        let mut machines = match ids.collect::<Vec<_>>() {
+            ids if ids.is_empty() => Vec::new(),
+            ids => self.machines(&MachineFilter::new().system_id(ids)).await?,
+        };
+        found
+            .workers
+            .retain(|worker| machines.iter().any(|it| it.system_id == worker.system_id));
+        for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
+            let Some(place) = machines
+                .iter()
+                .position(|it| it.system_id == worker.system_id)
+            else {
                 continue;
             };
-            if worker.is_stranded {
-                seen.stranded.push(worker.system_id);
-                continue;
-            }
             let mut machine = machines.swap_remove(place);
             let notes = &mut machine.workload_annotations;
             notes.insert(JOINED.to_owned(), seen.at_ms.to_string());
             let owner = Owner {
                 cluster: cluster.to_owned(),
-                pool: Some(worker.pool),
+                pool: Some(worker.pool.clone()),
                 node: Some(machine.hostname.clone()),
             };
-            let id = worker.system_id;
-            seen.drain_rules.insert(id.clone(), worker.drain_rules);
-            seen.left_out.extend(worker.left_out.map(|why| (id, why)));
             seen.take(machine, Some(owner));
         }
+        seen.cluster = found;
         Ok(seen)
     }
 }

@@ -1,14 +1,14 @@
 //! Servers are shut down before they are tested: MAAS begins a test on a running one by cutting its power.
 
 use lifecycle_core::duration_text;
-use maas_client::{Machine, NodeStatus, PowerOffOptions, PowerState};
+use maas_client::{Machine, PowerOffOptions, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
-use super::call::Service;
 use super::turn::{Turn, within};
 use crate::Problem;
 use crate::pools::codes::{NOT_SERVICED, POWER_CUT};
 use crate::pools::hooks::Hook;
+use crate::pools::seen::is_running;
 
 /// The only power type that MAAS 3.7.3 has asked to shut down (`models/node.py`, `_power_control_node`). It cuts the power of the others.
 const ASKED: &str = "ipmi";
@@ -19,9 +19,7 @@ const SHUT_DOWN_S: u32 = 1800;
 
 /// Whether a running system goes down with its power, however MAAS is asked.
 pub(super) fn is_cut(machine: &Machine) -> bool {
-    let is_running =
-        machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off;
-    is_running && machine.power_type != ASKED
+    is_running(machine) && machine.power_type != ASKED
 }
 
 /// Why these servers cannot be serviced.
@@ -35,8 +33,7 @@ pub(super) fn refused(names: &str) -> Error {
 /// What happens to them if that is allowed.
 pub(super) fn warning(names: &str) -> Problem {
     let message = format!("MAAS cuts the power of {names}: {ASKED_ONLY}");
-    Problem::of_error(&Error::refused(POWER_CUT, message))
-        .into_warning()
+    Problem::warning(POWER_CUT, message)
         .hint("`shut_down` can have their systems shut down, for example by `ssh … poweroff`")
 }
 
@@ -59,18 +56,13 @@ impl Turn<'_> {
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
-        let Service {
-            driver,
-            options,
-            report,
-            ..
-        } = self.service;
+        let (driver, options) = (self.driver, self.service.options);
         let name = &machine.hostname;
         let is_cut = is_cut(&machine);
         if is_cut && !driver.hooks.has(Hook::ShutDown) && !options.allow_power_cut {
             return Err(refused(name));
         }
-        report.begin(format!("shutting {name} down")).await;
+        self.report.begin(format!("shutting {name} down")).await;
         if is_cut && driver.hooks.has(Hook::ShutDown) {
             return self.call(Hook::ShutDown).await;
         }

@@ -11,9 +11,11 @@ use sdk_transport::{Error, ErrorKind, WaitOptions};
 use tokio::sync::Mutex;
 
 use super::call::Service;
-use super::note::{Job, Note, Phase, SERVICE};
+use super::note::{Note, Phase, SERVICE};
 use crate::follow::may_pass;
+use crate::operation::Reporter;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
+use crate::pools::driver::PoolDriver;
 use crate::pools::hooks::Hook;
 use crate::pools::program::Program;
 use crate::pools::whose::{LEASE_MS, RENEWED_AFTER_MS};
@@ -28,6 +30,9 @@ const SENT_WITHIN_MS: Millis = 120_000;
 
 pub(super) struct Turn<'a> {
     pub(super) service: &'a Service<'a>,
+    /// Those of the service.
+    pub(super) driver: &'a PoolDriver,
+    pub(super) report: &'a Reporter,
     pub(super) system_id: String,
     pub(super) hostname: String,
     /// What stands on the server; locked while that changes.
@@ -38,6 +43,8 @@ impl<'a> Turn<'a> {
     pub(super) fn new(service: &'a Service<'a>, system_id: String, hostname: String) -> Self {
         Self {
             service,
+            driver: service.driver,
+            report: service.report,
             system_id,
             hostname,
             noted: Mutex::default(),
@@ -49,11 +56,8 @@ impl<'a> Turn<'a> {
         let mut work = std::pin::pin!(self.serve(begun));
         loop {
             // Others see that somebody is at it.
-            let pause = self
-                .service
-                .driver
-                .clock
-                .sleep(Duration::from_millis(RENEWED_AFTER_MS.unsigned_abs()));
+            let pause = Duration::from_millis(RENEWED_AFTER_MS.unsigned_abs());
+            let pause = self.driver.clock.sleep(pause);
             match select(work.as_mut(), std::pin::pin!(pause)).await {
                 Either::Left((outcome, _)) => return outcome,
                 Either::Right(((), _)) => self.renew().await?,
@@ -70,8 +74,7 @@ impl<'a> Turn<'a> {
         let working = match begun.filter(|note| note.phase == Phase::Working) {
             Some(note) => note,
             None => {
-                self.service
-                    .report
+                self.report
                     .begin(format!("taking {name} out of service"))
                     .await;
                 self.call(Hook::BeforeService).await?;
@@ -98,20 +101,18 @@ impl<'a> Turn<'a> {
         self.service.note_out(name, false);
         self.call(Hook::AfterService).await?;
         self.note(Phase::Done, None).await?;
-        self.service
-            .report
-            .step(format!("{name} is in service again"));
+        self.report.step(format!("{name} is in service again"));
         Ok(())
     }
 
     pub(super) fn machine(&self) -> MachineHandle {
-        self.service.driver.maas.machine(&self.system_id)
+        self.driver.maas.machine(&self.system_id)
     }
 
     /// Calls what a program asked for, with the server as it is now, unless it belongs to somebody else by now.
     pub(super) async fn call(&self, hook: Hook) -> Result<(), Error> {
-        let (seen, hooks) = (self.service.look().await?, &self.service.driver.hooks);
-        match seen.ours().find(|(it, _)| it.system_id == self.system_id) {
+        let (seen, hooks) = (self.service.look().await?, &self.driver.hooks);
+        match seen.held_machine(&self.system_id) {
             Some((machine, owner)) => {
                 let machine = seen.node_seen(machine, owner);
                 hooks.call(hook, &machine).await.map(drop)
@@ -151,11 +152,7 @@ impl<'a> Turn<'a> {
                 return Err(Error::refused(OTHER_PROGRAM, message)
                     .with_hint("wait for it, or end it and repeat this call"));
             }
-            let passed_ms = self
-                .service
-                .report
-                .now_ms()
-                .saturating_sub(now_ms.max(before_ms));
+            let passed_ms = self.report.now_ms().saturating_sub(now_ms.max(before_ms));
             Ok(if passed_ms < LEASE_MS {
                 let name = &self.hostname;
                 ControlFlow::Continue(format!("another program may still service {name}"))
@@ -168,7 +165,7 @@ impl<'a> Turn<'a> {
 
     async fn note(&self, phase: Phase, boot_id: Option<String>) -> Result<Note, Error> {
         let mut noted = self.noted.lock().await;
-        let now_ms = self.service.report.now_ms();
+        let now_ms = self.report.now_ms();
         let note = Note {
             job: self.service.job.clone(),
             phase,
@@ -177,8 +174,7 @@ impl<'a> Turn<'a> {
             renewed_ms: now_ms,
             boot_id,
         };
-        self.service
-            .driver
+        self.driver
             .mark(&self.system_id, vec![note.written()])
             .await?;
         *noted = Some(note.clone());
@@ -194,9 +190,9 @@ impl<'a> Turn<'a> {
             return Ok(());
         };
         note.by.clone_from(&self.service.program);
-        note.renewed_ms = self.service.report.now_ms();
+        note.renewed_ms = self.report.now_ms();
         let marks = vec![note.written()];
-        match self.service.driver.mark(&self.system_id, marks).await {
+        match self.driver.mark(&self.system_id, marks).await {
             // Another time will do. One that belongs to nobody any more is noticed where it is waited for.
             Err(error) if may_pass(&error) || error.kind() == ErrorKind::StateConflict => Ok(()),
             marked => marked,
@@ -213,8 +209,7 @@ impl<'a> Turn<'a> {
             };
         }
         if self.service.options.tests.is_empty() {
-            self.service
-                .report
+            self.report
                 .begin(format!("restarting {}", self.hostname))
                 .await;
             return self.ask_to_shut_down().await;
@@ -225,21 +220,17 @@ impl<'a> Turn<'a> {
 
     /// Has MAAS begin the tests. It cuts the power of a system that runs.
     async fn test(&self) -> Result<(), Error> {
-        let Job {
-            tests, parameters, ..
-        } = self.service.job.clone();
-        self.service
-            .report
-            .begin(format!("testing {}: {}", self.hostname, tests.join(", ")))
-            .await;
-        let mut options = TestOptions::new().testing_scripts(tests);
-        for (script, values) in parameters {
+        let job = &self.service.job;
+        let (name, tests) = (&self.hostname, job.tests.join(", "));
+        self.report.begin(format!("testing {name}: {tests}")).await;
+        let mut options = TestOptions::new().testing_scripts(job.tests.clone());
+        for (script, values) in job.parameters.clone() {
             for (name, value) in values {
                 options.parameters.insert(format!("{script}_{name}"), value);
             }
         }
         let machine = self.machine().get().await?;
-        let gate = self.service.driver.gate();
+        let gate = self.driver.gate();
         gate.test(&machine, &options).await.map(drop)
     }
 
@@ -248,10 +239,10 @@ impl<'a> Turn<'a> {
         let machine = self.machine();
         if note.by != self.service.program {
             // What the other program sent with its last breath may still arrive.
-            let passed_ms = self.service.report.now_ms().saturating_sub(note.since_ms);
+            let passed_ms = self.report.now_ms().saturating_sub(note.since_ms);
             let left_ms = SENT_WITHIN_MS.saturating_sub(passed_ms).max(0);
             let left = Duration::from_millis(left_ms.unsigned_abs());
-            self.service.driver.clock.sleep(left).await;
+            self.driver.clock.sleep(left).await;
         }
         let now = machine.get().await?;
         if note.job.tests.is_empty() {
@@ -272,14 +263,11 @@ impl<'a> Turn<'a> {
             machine.override_failed_testing(None).await?;
             // What runs on it is MAAS's own.
             self.test().await?;
-        } else if now.status == NodeStatus::Deployed
-            && !self
-                .service
-                .driver
-                .has_passed_since(&self.system_id, note.since_ms)
-                .await?
-        {
-            self.work().await?;
+        } else if now.status == NodeStatus::Deployed {
+            let has_passed = self.driver.has_passed_since(&self.system_id, note.since_ms);
+            if !has_passed.await? {
+                self.work().await?;
+            }
         }
         let tested = machine.wait_tested(&WaitOptions::new()).await;
         tested.map(drop).map_err(|error| match error.kind() {
@@ -293,12 +281,7 @@ impl<'a> Turn<'a> {
 
     /// Waits until the server runs, and Kubernetes knows that it has started anew. Says whether its cluster keeps it.
     async fn come_back(&self, note: &Note) -> Result<bool, Error> {
-        let Service {
-            driver,
-            goal,
-            report,
-            ..
-        } = self.service;
+        let (driver, goal, report) = (self.driver, self.service.goal, self.report);
         let since_ms = report.now_ms();
         let look = async || {
             let why = match self.is_back(note).await? {
@@ -332,10 +315,9 @@ impl<'a> Turn<'a> {
 
     /// Whether the server is back, and its cluster keeps it; or what it lacks.
     async fn is_back(&self, note: &Note) -> Result<ControlFlow<bool, String>, Error> {
-        let Service { driver, goal, .. } = self.service;
+        let (driver, goal) = (self.driver, self.service.goal);
         let seen = driver.look_with_workers(goal).await?;
-        let found = seen.ours().find(|(it, _)| it.system_id == self.system_id);
-        let Some((machine, owner)) = found else {
+        let Some((machine, owner)) = seen.held_machine(&self.system_id) else {
             return Ok(match goal.manager {
                 Some(_) => ControlFlow::Break(false),
                 None => ControlFlow::Continue("it does not belong to these pools any more".into()),
@@ -363,18 +345,17 @@ impl<'a> Turn<'a> {
 
     /// Has the scheduler and the autoscaler leave the node out, or count on it again.
     pub(super) async fn cordon(&self, is_out: bool) -> Result<(), Error> {
-        let seen = self.service.look().await?;
-        self.keep_node(&seen, is_out).await?;
-        match &seen.workers {
-            Some(workers) => workers.set_out(&self.system_id, SERVICE, is_out).await,
-            None => Ok(()),
-        }
+        let Some(workers) = self.service.look().await?.workers else {
+            return Ok(());
+        };
+        workers.keep_node(&self.system_id, is_out).await?;
+        workers.set_out(&self.system_id, SERVICE, is_out).await
     }
 
     /// Has all pods leave that can. A budget that does not allow it in time puts the server back into service.
     async fn drain(&self) -> Result<(), Error> {
         self.cordon(true).await?;
-        let (name, since_ms) = (&self.hostname, self.service.report.now_ms());
+        let (name, since_ms) = (&self.hostname, self.report.now_ms());
         let found = Mutex::new(None);
         let look = async || {
             let seen = self.service.look().await?;
@@ -394,7 +375,7 @@ impl<'a> Turn<'a> {
         self.cordon(false).await?;
         self.hold(false).await?;
         let marks = vec![(SERVICE, String::new())];
-        self.service.driver.mark(&self.system_id, marks).await?;
+        self.driver.mark(&self.system_id, marks).await?;
         self.service.note_out(name, false);
         let message = format!("{name} cannot be taken out of service: {why}");
         Err(Error::refused(NOT_SERVICED, message).with_hint(

@@ -13,6 +13,8 @@ use super::check::Waiting;
 use super::note::{Note, SERVICE};
 use super::turn::Turn;
 use crate::WatchOptions;
+use crate::look::count;
+use crate::pools::between_polls::share;
 
 impl Service<'_> {
     /// Gives all servers their turns, which is planned to take `most_s` seconds at most; `done` others had theirs before. Answers the
@@ -23,7 +25,7 @@ impl Service<'_> {
     pub(super) async fn run(
         &self,
         waiting: Vec<Waiting>,
-        done: usize,
+        done: u32,
         most_s: u32,
     ) -> Result<Vec<String>, Error> {
         let begun = waiting.iter().filter(|server| server.begun.is_some());
@@ -64,8 +66,8 @@ impl Service<'_> {
         Error::new(ErrorKind::Timeout, message).with_hint("the same call goes on")
     }
 
-    async fn take_turns(&self, waiting: Vec<Waiting>, done: usize) -> Result<Vec<String>, Error> {
-        let (mut done, mut total) = (count(done), count(done + waiting.len()));
+    async fn take_turns(&self, waiting: Vec<Waiting>, mut done: u32) -> Result<Vec<String>, Error> {
+        let mut total = done + count(waiting.iter());
         let mut waiting = waiting.into_iter().peekable();
         let mut turns = FuturesUnordered::new();
         let mut under_way: Vec<String> = Vec::new();
@@ -87,8 +89,7 @@ impl Service<'_> {
                         continue;
                     }
                     done += 1;
-                    let percent = u8::try_from(done * 100 / total.max(1)).unwrap_or(100);
-                    self.report.progress(&mut told, (percent, done, total));
+                    self.report.progress(&mut told, share(done, total));
                     paused_until_ms = self.report.now_ms() + ms_of(self.options.between_s);
                 }
                 may_leave = self.wait_for_turn(next, &under_way, paused_until_ms) => {
@@ -145,8 +146,4 @@ impl Service<'_> {
         }
         Ok(())
     }
-}
-
-fn count(servers: usize) -> u32 {
-    u32::try_from(servers).unwrap_or(u32::MAX)
 }

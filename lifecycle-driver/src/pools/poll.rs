@@ -1,0 +1,34 @@
+//! One poll of pools, as those see it who act on it.
+
+use super::between_polls::BetweenPolls;
+use super::driver::PoolDriver;
+use super::goal::PoolsGoal;
+use super::seen::Seen;
+use crate::operation::Reporter;
+
+/// What a poll has shown, with everything that it takes to act on it.
+pub(super) struct Poll<'a> {
+    pub(super) driver: &'a PoolDriver,
+    pub(super) goal: &'a PoolsGoal,
+    pub(super) seen: &'a Seen,
+    pub(super) kept: &'a mut BetweenPolls,
+    pub(super) report: &'a Reporter,
+}
+
+impl<'a> Poll<'a> {
+    pub(super) fn new(
+        driver: &'a PoolDriver,
+        goal: &'a PoolsGoal,
+        seen: &'a Seen,
+        kept: &'a mut BetweenPolls,
+        report: &'a Reporter,
+    ) -> Self {
+        Self {
+            driver,
+            goal,
+            seen,
+            kept,
+            report,
+        }
+    }
+}
