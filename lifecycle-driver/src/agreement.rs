@@ -6,11 +6,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use call_definitions::plain;
-use lifecycle_core::spec::fingerprint;
+use lifecycle_core::spec::{ClusterDocument, fingerprint};
 use lifecycle_core::{Millis, Pct};
 use sdk_transport::Error;
 use serde_json::json;
 
+use crate::look::count;
 use crate::{NodeSeen, ResourceKind};
 
 /// The code of the error with which an operation ends that would need more than was agreed to.
@@ -92,13 +93,6 @@ impl Lost {
         }
     }
 
-    fn of_pool(self, pool: &str) -> Self {
-        Self {
-            pool: Some(pool.to_owned()),
-            ..self
-        }
-    }
-
     /// Whether this is the same thing as it was then.
     pub(crate) fn is(&self, now: &Self) -> bool {
         (self.kind, &self.uid, self.taken_ms) == (now.kind, &now.uid, now.taken_ms)
@@ -151,6 +145,23 @@ impl Agreement {
         }
     }
 
+    /// An agreement to apply the document of a cluster, which takes and costs nothing yet.
+    pub(crate) fn to_apply(document: &ClusterDocument, place: Place) -> Self {
+        // It says what may be done, not what is wanted.
+        let mut wanted = document.clone();
+        wanted.max_lost = None;
+        Self::new(Purpose::Apply, &wanted.name, place, fingerprint(&wanted))
+    }
+
+    /// An agreement to delete a cluster or a gateway, without its machines yet.
+    pub(crate) fn to_delete(kind: ResourceKind, name: &str, uid: &str, place: Place) -> Self {
+        Self {
+            uid: Some(uid.to_owned()),
+            lost: vec![Lost::new(kind, name, uid)],
+            ..Self::new(Purpose::Delete, name, place, String::new())
+        }
+    }
+
     /// The same for another purpose. What is deleted is named, so that its document makes no difference.
     pub(crate) fn meant_to(self, purpose: Purpose) -> Self {
         let document = match purpose {
@@ -177,22 +188,25 @@ impl Agreement {
         goes: impl Fn(&NodeSeen) -> bool,
         size: u32,
     ) {
-        let mut stay: u32 = 0;
-        // What never had a machine is no loss.
-        for node in nodes.filter(|node| !node.name.is_empty()) {
-            if size > 0 && !goes(node) {
-                stay += 1;
-                continue;
-            }
-            let lost = Lost::new(ResourceKind::Machine, &node.name, &node.uid);
-            self.lost.push(lost.of_pool(pool));
-        }
+        let (lost, stay): (Vec<_>, Vec<_>) = nodes.partition(|node| size == 0 || goes(node));
+        self.lose(lost);
+        let stay = count(stay.iter().filter(|node| !node.name.is_empty()));
         let counts = [
             (&mut self.chosen, stay.saturating_sub(size)),
             (&mut self.taken, size.saturating_sub(stay)),
         ];
         for (counts, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
             counts.insert(pool.to_owned(), count);
+        }
+    }
+
+    /// With nodes of a cluster that are sure to go.
+    pub(crate) fn lose<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
+        // What never had a machine is no loss.
+        for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
+            let mut lost = Lost::new(ResourceKind::Machine, &node.name, &node.uid);
+            lost.pool = Some(node.pool.clone());
+            self.lost.push(lost);
         }
     }
 
@@ -247,29 +261,8 @@ impl Agreement {
             let message = "the plan was changed since it was made, or is not whole".to_owned();
             return refused(message, "make it anew");
         }
-        let none = || "none".to_owned();
-        let (then, now) = (&self.place, &wanted.place);
-        let facts = [
-            ("is for", word(self.purpose), word(wanted.purpose)),
-            ("is about", self.name.clone(), wanted.name.clone()),
-            ("is for the MAAS", then.maas.clone(), now.maas.clone()),
-            (
-                "is for the Palette",
-                then.palette.clone().unwrap_or_else(none),
-                now.palette.clone().unwrap_or_else(none),
-            ),
-            (
-                "is for the project",
-                then.project.clone().unwrap_or_else(none),
-                now.project.clone().unwrap_or_else(none),
-            ),
-            (
-                "is for the management cluster",
-                then.management_cluster.clone().unwrap_or_else(none),
-                now.management_cluster.clone().unwrap_or_else(none),
-            ),
-        ];
-        if let Some((what, then, now)) = facts.into_iter().find(|(_, then, now)| then != now) {
+        let mut facts = self.facts().into_iter().zip(wanted.facts());
+        if let Some(((what, then), (_, now))) = facts.find(|(then, now)| then != now) {
             return refused(format!("the plan {what} {then}, not {now}"), "make it anew");
         }
         if self.document != wanted.document {
@@ -280,6 +273,26 @@ impl Agreement {
             return refused(message, "make it anew for what it says now");
         }
         Ok(())
+    }
+
+    /// What has to be the same when it is carried out, each with the words that an error has for it.
+    fn facts(&self) -> [(&'static str, &str); 6] {
+        let purpose = match self.purpose {
+            Purpose::Apply => "`apply`",
+            Purpose::Delete => "`delete`",
+            Purpose::Service => "`service`",
+        };
+        let place = &self.place;
+        let known = [&place.palette, &place.project, &place.management_cluster];
+        let [palette, project, management] = known.map(|it| it.as_deref().unwrap_or("none"));
+        [
+            ("is for", purpose),
+            ("is about", &self.name),
+            ("is for the MAAS", &place.maas),
+            ("is for the Palette", palette),
+            ("is for the project", project),
+            ("is for the management cluster", management),
+        ]
     }
 
     /// What of this would be needed beyond `self`, in words.
@@ -324,24 +337,10 @@ impl Lost {
     }
 }
 
-fn word(purpose: Purpose) -> String {
-    match purpose {
-        Purpose::Apply => "`apply`",
-        Purpose::Delete => "`delete`",
-        Purpose::Service => "`service`",
-    }
-    .to_owned()
-}
-
 /// The error of an operation that ends since it would need more. `then` says what has become of it.
 pub(crate) fn plan_changed(name: &str, more: &[String], then: &str) -> Error {
     const MOST: usize = 5;
-    let mut said = more
-        .iter()
-        .take(MOST)
-        .cloned()
-        .collect::<Vec<_>>()
-        .join(", ");
+    let mut said = more[..more.len().min(MOST)].join(", ");
     if more.len() > MOST {
         said.push_str(&format!(" and {} more", more.len() - MOST));
     }

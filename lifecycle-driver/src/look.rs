@@ -111,6 +111,11 @@ impl Look {
         self.nodes.iter().filter(move |node| node.pool == pool)
     }
 
+    /// The machines that MAAS does not have back.
+    pub(crate) fn held(&self) -> impl Iterator<Item = &MachineSeen> {
+        self.machines.iter().filter(|machine| !machine.back)
+    }
+
     /// The state in words, for people.
     #[must_use]
     pub fn describe(&self) -> String {

@@ -1,33 +1,23 @@
 //! What an operation would have Cluster API take and give back, to be agreed to.
 
-use std::collections::BTreeSet;
-
-use http::Method;
-use lifecycle_core::spec::{ClusterDocument, fingerprint};
+use lifecycle_core::spec::ClusterDocument;
 use sdk_transport::{Error, ErrorKind};
-use serde_json::Value;
 
 use super::ClusterApiDriver;
 use super::object::Object;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
-use crate::agreement::{Agreement, Place, PoolNow, Purpose};
-use crate::{Lost, NodeSeen, ResourceKind};
+use crate::agreement::{Agreement, Place, PoolNow};
+use crate::tolerated::tolerate;
+use crate::{NodeSeen, ResourceKind};
 
 impl ClusterApiDriver {
     /// The management cluster is known by the namespace that every cluster has from its beginning; where this key may not look at that, by its address.
     pub(super) async fn place(&self) -> Result<Place, Error> {
         let path = "/api/v1/namespaces/kube-system";
-        let call = self.api.call("kubernetes.get", Method::GET, path, None)?;
-        let uid = match self.api.json::<Value>(&call).await {
-            Err(error) if matches!(error.kind(), ErrorKind::Forbidden | ErrorKind::NotFound) => {
-                self.api.address().to_owned()
-            }
-            found => found?["metadata"]["uid"]
-                .as_str()
-                .unwrap_or_default()
-                .to_owned(),
-        };
+        let found = self.api.get::<Object>("kubernetes.get", path).await;
+        let found = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+        let uid = found.as_ref().map_or(self.api.address(), Object::uid);
         Ok(Place {
             management_cluster: Some(format!("{uid}/{}", self.namespace)),
             ..Place::on_maas(&self.maas)
@@ -42,7 +32,7 @@ impl Work {
         let owners = self.seen.owners().map(|owner| {
             let name = pool_of(owner).to_owned();
             PoolNow {
-                size: owner.number("/spec/replicas").unwrap_or(1),
+                size: owner.size(),
                 wanted: plan.pool(&name).map_or(0, |it| it.size),
                 is_replaced: replaced.contains(&*name),
                 name,
@@ -53,11 +43,7 @@ impl Work {
 
     /// What makes the cluster as described takes and costs.
     pub(super) fn needed(&self, document: &ClusterDocument, place: Place) -> Agreement {
-        // It says what may be done, not what is wanted.
-        let mut wanted = document.clone();
-        wanted.max_lost = None;
-        let about = fingerprint(&wanted);
-        let mut needed = Agreement::new(Purpose::Apply, &wanted.name, place, about);
+        let mut needed = Agreement::to_apply(document, place);
         needed.uid = self.seen.cluster.as_ref().map(|it| it.uid().to_owned());
         let nodes = self.seen.in_use();
         let outdated = self.seen.outdated();
@@ -67,12 +53,7 @@ impl Work {
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
             needed.with_pool(&pool.id, of_pool, goes, pool.size);
         }
-        let gone = nodes.iter().map(|node| &*node.pool);
-        let gone: BTreeSet<&str> = gone.filter(|pool| plan.pool(pool).is_none()).collect();
-        for pool in gone {
-            let of_pool = nodes.iter().filter(|node| node.pool == pool);
-            needed.with_pool(pool, of_pool, |_| true, 0);
-        }
+        needed.lose(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
         needed.sealed()
     }
 }
@@ -87,15 +68,8 @@ impl Observed {
 
     /// What the deletion of the cluster costs.
     pub(super) fn needed_to_delete(&self, name: &str, cluster: &Object, place: Place) -> Agreement {
-        let mut needed = Agreement::new(Purpose::Delete, name, place, String::new());
-        needed.uid = Some(cluster.uid().to_owned());
-        needed.lost = vec![Lost::new(ResourceKind::Cluster, name, cluster.uid())];
-        let nodes = self.in_use();
-        let pools: BTreeSet<&str> = nodes.iter().map(|node| &*node.pool).collect();
-        for pool in pools {
-            let of_pool = nodes.iter().filter(|node| node.pool == pool);
-            needed.with_pool(pool, of_pool, |_| true, 0);
-        }
+        let mut needed = Agreement::to_delete(ResourceKind::Cluster, name, cluster.uid(), place);
+        needed.lose(&self.in_use());
         needed.sealed()
     }
 }

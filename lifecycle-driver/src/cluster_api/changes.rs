@@ -7,6 +7,7 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{Field, Replaces};
 use serde_json::Value;
 
+use super::kinds::REFERENCES;
 use super::object::Object;
 use super::observed::{is_on_delete, pool_of};
 use crate::Change;
@@ -75,13 +76,6 @@ fn makes_machines(field: &str) -> bool {
     }
 }
 
-/// The place of a reference to a machine template, and to that of kubeadm.
-const REFERENCES: [&str; 3] = [
-    "/spec/machineTemplate/spec/infrastructureRef/name",
-    "/spec/template/spec/infrastructureRef/name",
-    "/spec/template/spec/bootstrap/configRef/name",
-];
-
 /// The same of objects that concern the whole cluster.
 const SETTINGS: [(&str, &str); 8] = [
     ("/spec/clusterNetwork", "network"),
@@ -142,7 +136,7 @@ fn of_pool(pair: &Pair, templates: &BTreeMap<String, Object>) -> (BTreeSet<Strin
     };
     let mut places = Vec::new();
     for difference in differing(&own(before), &own(&pair.after)) {
-        if !REFERENCES.contains(&&*difference.path) {
+        if REFERENCES.iter().all(|(_, at)| *at != difference.path) {
             places.push(difference.path);
             continue;
         }
@@ -167,10 +161,7 @@ fn of_pool(pair: &Pair, templates: &BTreeMap<String, Object>) -> (BTreeSet<Strin
             None => drop(fields.insert(place.trim_start_matches('/').replace('/', "."))),
         }
     }
-    if is_on_delete(&pair.after) {
-        replaces = false;
-    }
-    (fields, replaces)
+    (fields, replaces && !is_on_delete(&pair.after))
 }
 
 /// The names of the MachineDeployments that were to leave their machines as they are, and no longer are: what is outdated is replaced then.
@@ -208,7 +199,7 @@ pub(super) fn changes(
 ) -> Vec<Change> {
     let mut changes = Vec::new();
     let mut settings = BTreeSet::new();
-    let size = |object: &Object| object.number("/spec/replicas").unwrap_or(1);
+
     // A pool over several zones has several objects.
     let mut pools: BTreeMap<&str, Vec<&Pair>> = BTreeMap::new();
     for pair in pairs.iter().filter(|pair| !is_template(&pair.after)) {
@@ -226,15 +217,14 @@ pub(super) fn changes(
             });
         }
     }
-    let leaving = |pool: &str| {
-        let surplus = surplus.iter().filter(|it| is_owner(it));
-        surplus.filter(|it| pool_of(it) == pool).collect::<Vec<_>>()
-    };
+    let surplus_owners = || surplus.iter().filter(|it| is_owner(it));
+    let leaving = |pool| surplus_owners().filter(move |it| pool_of(it) == pool);
     for (pool, pairs) in &pools {
-        if pairs.iter().all(|pair| pair.before.is_none()) && leaving(pool).is_empty() {
+        let loses_zone = leaving(*pool).next().is_some();
+        if pairs.iter().all(|pair| pair.before.is_none()) && !loses_zone {
             changes.push(Change::NewPool {
                 pool: (*pool).to_owned(),
-                size: pairs.iter().map(|pair| size(&pair.after)).sum(),
+                size: pairs.iter().map(|pair| pair.after.size()).sum(),
             });
             continue;
         }
@@ -244,7 +234,7 @@ pub(super) fn changes(
             fields.extend(more);
             replaces_nodes |= replaces;
         }
-        if !leaving(pool).is_empty() || pairs.iter().any(|pair| pair.before.is_none()) {
+        if loses_zone || pairs.iter().any(|pair| pair.before.is_none()) {
             fields.insert("availability_zones".to_owned());
             replaces_nodes = true;
         }
@@ -268,15 +258,11 @@ pub(super) fn changes(
     if checks.any(selected) {
         settings.insert("max_unhealthy".to_owned());
     }
-    let gone: BTreeSet<&str> = surplus
-        .iter()
-        .filter(|it| is_owner(it))
-        .map(pool_of)
-        .filter(|pool| !pools.contains_key(pool))
-        .collect();
+    let mut gone: BTreeSet<&str> = surplus_owners().map(pool_of).collect();
+    gone.retain(|pool| !pools.contains_key(pool));
     changes.extend(gone.into_iter().map(|pool| Change::RemovedPool {
         pool: pool.to_owned(),
-        size: leaving(pool).into_iter().map(size).sum(),
+        size: leaving(pool).map(Object::size).sum(),
     }));
     if !settings.is_empty() {
         changes.push(Change::Settings {

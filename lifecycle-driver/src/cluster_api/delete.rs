@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use futures_util::future::{BoxFuture, try_join_all};
+use futures_util::future::BoxFuture;
 use lifecycle_core::Code;
 use sdk_transport::{Error, ErrorKind};
 
 use super::ClusterApiDriver;
-use super::kinds::{CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MACHINE_TEMPLATE, RESOURCE_SET, SECRET};
+use super::kinds::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, RESOURCE_SET, SECRET};
 use super::object::Object;
 use super::observed::{Observed, in_one_line};
 use super::server::MANAGER;
@@ -18,6 +18,7 @@ use crate::facts::vm_hosts::check_guests;
 use crate::look::Look;
 use crate::operation::{Operation, Reporter};
 use crate::taken_machines::TakenMachines;
+use crate::tolerated::tolerate;
 use crate::{DeletedCluster, DeletionPreview, Leftover, Problem, Resource};
 
 /// What has objects follow a repository: it would make the cluster again.
@@ -51,17 +52,13 @@ impl ClusterApiDriver {
         name: &'a str,
     ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
         Box::pin(async move {
-            let seen = self.there(name).await?;
-            let Some(cluster) = &seen.cluster else {
-                return Err(Error::new(ErrorKind::NotFound, format!("{name} is gone")));
-            };
-            let before = self.look(&seen, &Look::default()).await?;
-            let held = before.machines.iter().filter(|machine| !machine.back);
-            let held: BTreeSet<&str> = held.map(|machine| &*machine.system_id).collect();
+            let (seen, cluster) = &self.there(name).await?;
+            let before = self.look(seen, &Look::default()).await?;
+            let held = before.held().map(|it| &*it.system_id).collect();
             let then = format!("{name} is not deleted");
             let outcomes = [
-                self.may_delete(name, cluster, &seen).await,
-                self.check_maintenance(&seen, &held, &then).await,
+                self.may_delete(name, cluster, seen).await,
+                self.check_maintenance(seen, &held, &then).await,
                 check_guests(&self.maas, &held, &then).await,
             ];
             let blockers = outcomes.into_iter().filter_map(Result::err);
@@ -73,19 +70,15 @@ impl ClusterApiDriver {
 
     async fn remove_cluster(&self, name: &str, report: &Reporter) -> Result<DeletedCluster, Error> {
         report.step(format!("looking at {name}"));
-        let seen = self.there(name).await?;
-        let Some(cluster) = &seen.cluster else {
-            return Err(Error::new(ErrorKind::NotFound, format!("{name} is gone")));
-        };
+        let (seen, cluster) = &self.there(name).await?;
         if cluster.leaving_since_ms().is_none() {
-            self.may_delete(name, cluster, &seen).await?;
+            self.may_delete(name, cluster, seen).await?;
         }
-        let before = self.look(&seen, &Look::default()).await?;
+        let before = self.look(seen, &Look::default()).await?;
         if cluster.leaving_since_ms().is_none() {
-            let held = before.machines.iter().filter(|machine| !machine.back);
-            let held: BTreeSet<&str> = held.map(|machine| &*machine.system_id).collect();
+            let held = before.held().map(|it| &*it.system_id).collect();
             let then = format!("{name} is not deleted");
-            self.check_maintenance(&seen, &held, &then).await?;
+            self.check_maintenance(seen, &held, &then).await?;
             check_guests(&self.maas, &held, &then).await?;
         }
         let needed = seen.needed_to_delete(name, cluster, self.place().await?);
@@ -96,7 +89,7 @@ impl ClusterApiDriver {
         report.ledger(|created| created.put(resource.clone()));
         TakenMachines::default().note(&before, machine, report);
         report.begin(format!("deleting {name}")).await;
-        self.end_service(&seen).await?;
+        self.end_service(seen).await?;
         report.goes_on(format!(
             "Cluster API goes on deleting {name}: `delete` again waits for it"
         ));
@@ -110,36 +103,27 @@ impl ClusterApiDriver {
         let look = deletion.finish(&self.clock, &self.watch, report).await?;
         report.removed(&resource);
         report.step(format!("the namespace {} stays", self.namespace));
-        let host = cluster.text("/spec/controlPlaneEndpoint/host").to_owned();
-        let hosts: Vec<String> = Some(host)
-            .filter(|host| !host.is_empty())
-            .into_iter()
-            .collect();
+        let host = cluster.text("/spec/controlPlaneEndpoint/host");
         Ok(DeletedCluster {
             name: name.to_owned(),
             uid: Some(cluster.uid().to_owned()),
             duration_s: report.duration_s(),
             leftovers: machines_left(&look, machine),
             machines: look.machines.clone(),
-            dns_names: self.dns_names_left(name, &hosts, report).await,
+            dns_names: self.dns_names_left(name, host, report).await,
             objects: self.objects_left(name).await?,
         })
     }
 
     /// The name of the API server, and another one that the provider may have made for it: it forgets the first if it looks again too soon.
-    async fn dns_names_left(
-        &self,
-        cluster: &str,
-        hosts: &[String],
-        report: &Reporter,
-    ) -> Vec<Leftover> {
-        let mut names = names_left(&self.maas, cluster, hosts, report).await;
-        if !hosts.is_empty() {
-            let alike = names_left(&self.maas, cluster, &[], report).await;
-            let others = alike.into_iter().filter(|name| !names.contains(name));
-            names.extend(others.collect::<Vec<_>>());
+    async fn dns_names_left(&self, cluster: &str, host: &str, report: &Reporter) -> Vec<Leftover> {
+        let mut names = Vec::new();
+        if !host.is_empty() {
+            names = names_left(&self.maas, cluster, &[host.to_owned()], report).await;
         }
-        names
+        let mut alike = names_left(&self.maas, cluster, &[], report).await;
+        alike.retain(|name| !names.contains(name));
+        [names, alike].concat()
     }
 
     /// Whether deleting it would surprise somebody.
@@ -148,10 +132,8 @@ impl ClusterApiDriver {
         let managers = cluster.managers();
         let mut followers = FOLLOWERS.iter();
         if let Some((_, follower)) = followers.find(|(manager, _)| managers.contains(manager)) {
-            return Err(
-                refused(format!("{follower} keeps {name} as its repository says"))
-                    .with_hint("delete it there, or it comes back"),
-            );
+            let message = format!("{follower} keeps {name} as its repository says");
+            return Err(refused(message).with_hint("delete it there, or it comes back"));
         }
         if !managers.contains(&MANAGER) && cluster.label(::cluster_api::CLUSTER_LABEL).is_none() {
             let by = managers.join(" and ");
@@ -171,34 +153,25 @@ impl ClusterApiDriver {
 
     /// Whether nodes of the management cluster are machines of this one.
     async fn is_at_home_in(&self, seen: &Observed) -> Result<bool, Error> {
-        let nodes: Vec<Object> = match self.api.list("kubernetes.nodes", "/api/v1/nodes", "").await
-        {
-            // Whoever may not list nodes has to know it.
-            Err(error) if error.kind() == ErrorKind::Forbidden => return Ok(false),
-            nodes => nodes?,
-        };
-        let ids: BTreeSet<&str> = seen
-            .machines
-            .iter()
-            .map(|machine| machine.text("/spec/providerID"))
-            .filter(|id| !id.is_empty())
-            .collect();
-        Ok(nodes
-            .iter()
-            .any(|node| ids.contains(node.text("/spec/providerID"))))
+        let nodes = self.api.list("kubernetes.nodes", "/api/v1/nodes", "").await;
+        // Whoever may not list nodes has to know it.
+        let nodes: Vec<Object> = tolerate(&[ErrorKind::Forbidden], nodes)?.unwrap_or_default();
+        let id = |object: &Object| object.text("/spec/providerID").to_owned();
+        let ours: BTreeSet<String> = seen.machines.iter().map(id).collect();
+        let mut nodes = nodes.iter().map(id);
+        Ok(nodes.any(|id| !id.is_empty() && ours.contains(&id)))
     }
 
     /// What was applied for a cluster and does not go with it.
     async fn objects_left(&self, name: &str) -> Result<Vec<Leftover>, Error> {
-        let kinds: [&Kind; 5] = [
+        let kinds = [
             &MACHINE_TEMPLATE,
             &KUBEADM_TEMPLATE,
             &RESOURCE_SET,
             &CONFIG_MAP,
             &SECRET,
         ];
-        let found = kinds.map(|kind| self.of_cluster(kind, name));
-        let found = try_join_all(found).await?.into_iter().flatten();
+        let found = self.all_of(&kinds, name).await?.into_iter();
         let stays = |object: &Object| {
             object.managers().contains(&MANAGER)
                 && object.leaving_since_ms().is_none()
@@ -219,8 +192,8 @@ impl ClusterApiDriver {
 struct Removed<'a> {
     watch: Watch<'a>,
     cluster: &'a Object,
-    /// The stages of the deletion that were reported.
     permit: Permit,
+    /// The stages of the deletion that were reported.
     stages: BTreeSet<String>,
 }
 

@@ -11,21 +11,21 @@ use serde_json::Value;
 
 use super::ClusterApiDriver;
 use super::kinds::{
-    CONFIG_MAP, KUBEADM_TEMPLATE, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, MACHINE_TEMPLATE,
-    RESOURCE_SET, SECRET,
+    CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, templates_of,
 };
+use super::object::Object;
 use super::observed::Observed;
 use crate::Problem;
 use crate::look::Look;
 use crate::problem::refused_all;
 
 impl ClusterApiDriver {
-    /// A cluster that exists.
-    pub(super) async fn there(&self, name: &str) -> Result<Observed, Error> {
+    /// A cluster that exists: all of its objects, and the `Cluster` among them.
+    pub(super) async fn there(&self, name: &str) -> Result<(Observed, Object), Error> {
         self.check_kinds().await?;
         let seen = self.observe(name).await?;
-        if seen.cluster.is_some() {
-            return Ok(seen);
+        if let Some(cluster) = seen.cluster.clone() {
+            return Ok((seen, cluster));
         }
         let message = format!(
             "there is no cluster named {name} in the namespace {}",
@@ -41,31 +41,15 @@ impl ClusterApiDriver {
     /// [`NotFound`](ErrorKind::NotFound); [`Refused`](ErrorKind::Refused) for a cluster that a document cannot describe; those of the client.
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
         Box::pin(async move {
-            let seen = self.there(name).await?;
-            let templates = seen.owners().flat_map(|owner| {
-                let of_machines = [
-                    "/spec/machineTemplate/spec/infrastructureRef/name",
-                    "/spec/template/spec/infrastructureRef/name",
-                ];
-                let of_machines = of_machines.map(|place| (&MACHINE_TEMPLATE, owner.text(place)));
-                let kubeadm = owner.text("/spec/template/spec/bootstrap/configRef/name");
-                let all = of_machines
-                    .into_iter()
-                    .chain([(&KUBEADM_TEMPLATE, kubeadm)]);
-                all.filter(|(_, name)| !name.is_empty())
-            });
-            let infrastructure = seen.cluster.as_ref();
-            let infrastructure =
-                infrastructure.map_or(name, |it| it.text("/spec/infrastructureRef/name"));
-            let templates = templates.chain([(&MAAS_CLUSTER, infrastructure)]);
-            let templates = templates.map(|(kind, name)| self.get(kind, name));
+            let (seen, cluster) = self.there(name).await?;
+            let infrastructure = (cluster.text("/spec/infrastructureRef/name"), &MAAS_CLUSTER);
+            let named = seen.owners().flat_map(templates_of).chain([infrastructure]);
+            let templates = try_join_all(named.map(|(name, kind)| self.get(kind, name)));
             let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
-            let others = others.map(|kind| self.of_cluster(kind, name));
-            let (templates, others) =
-                tokio::try_join!(try_join_all(templates), try_join_all(others))?;
+            let (templates, others) = tokio::try_join!(templates, self.all_of(&others, name))?;
             let mut objects: Vec<Value> = Vec::new();
             let owners = seen.cluster.iter().chain(seen.owners()).cloned();
-            let others = others.into_iter().flatten().filter(|it| !it.is_key());
+            let others = others.into_iter().filter(|it| !it.is_key());
             for object in owners.chain(templates.into_iter().flatten()).chain(others) {
                 if !objects.contains(&object.0) {
                     objects.push(object.0);
@@ -86,7 +70,7 @@ impl ClusterApiDriver {
     /// [`NotFound`](ErrorKind::NotFound); those of the two clients.
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
         Box::pin(async move {
-            let seen = self.there(name).await?;
+            let (seen, _) = self.there(name).await?;
             for wait in seen.waits() {
                 warn(&wait.problem(seen.at_ms).to_string());
             }

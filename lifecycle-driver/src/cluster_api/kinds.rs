@@ -93,3 +93,20 @@ impl Kind {
         format!("{}/namespaces/{namespace}/{}", self.api, self.plural)
     }
 }
+
+/// Where an object names a template that it makes machines from, and the kind of that.
+pub(super) const REFERENCES: [(&Kind, &str); 3] = [
+    (&MACHINE_TEMPLATE, MACHINES_OF_CONTROL_PLANE),
+    (&MACHINE_TEMPLATE, MACHINES_OF_WORKERS),
+    (&KUBEADM_TEMPLATE, KUBEADM_OF_WORKERS),
+];
+pub(super) const MACHINES_OF_CONTROL_PLANE: &str =
+    "/spec/machineTemplate/spec/infrastructureRef/name";
+pub(super) const MACHINES_OF_WORKERS: &str = "/spec/template/spec/infrastructureRef/name";
+const KUBEADM_OF_WORKERS: &str = "/spec/template/spec/bootstrap/configRef/name";
+
+/// The names of the templates that an object makes machines from.
+pub(super) fn templates_of(owner: &Object) -> impl Iterator<Item = (&str, &'static Kind)> {
+    let names = REFERENCES.map(|(kind, place)| (owner.text(place), kind));
+    names.into_iter().filter(|(name, _)| !name.is_empty())
+}

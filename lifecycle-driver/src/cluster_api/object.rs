@@ -54,6 +54,11 @@ impl Object {
         self.text("/kind")
     }
 
+    /// How many machines a control plane or a MachineDeployment is to have.
+    pub(super) fn size(&self) -> u32 {
+        self.number("/spec/replicas").unwrap_or(1)
+    }
+
     /// Whether it is a Secret with a key of the cluster, and no addon.
     pub(super) fn is_key(&self) -> bool {
         self.kind() == "Secret" && self.text("/type") != "addons.cluster.x-k8s.io/resource-set"
@@ -138,4 +143,8 @@ impl Object {
 /// Whether it describes a pool of workers.
 pub(super) fn is_worker_pool(object: &Object) -> bool {
     object.kind() == "MachineDeployment"
+}
+
+pub(super) fn is_control_plane(object: &Object) -> bool {
+    object.kind() == "KubeadmControlPlane"
 }

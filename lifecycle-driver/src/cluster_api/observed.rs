@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use cluster_api::APPROVED_ANNOTATION;
 use lifecycle_core::Millis;
 
-use super::object::Object;
+use super::kinds::{MACHINES_OF_CONTROL_PLANE, MACHINES_OF_WORKERS};
+use super::object::{Object, is_control_plane};
 use crate::look::{ConditionSeen, Look, NodeSeen};
 
 /// The label with a machine's pool in the document.
@@ -39,7 +40,7 @@ pub(super) struct Observed {
 /// Whether an object that owns machines has what it wants, by its own account.
 fn is_content(owner: &Object) -> bool {
     let count = |name: &str| owner.number(&format!("/status/{name}")).unwrap_or(0);
-    let wanted = owner.number("/spec/replicas").unwrap_or(1);
+    let wanted = owner.size();
     let is_moving = ["RollingOut", "ScalingUp", "ScalingDown"]
         .iter()
         .any(|condition| {
@@ -62,12 +63,18 @@ pub(super) fn is_on_delete(owner: &Object) -> bool {
 pub(super) fn pool_of(object: &Object) -> &str {
     let of_control_plane = object
         .label("cluster.x-k8s.io/control-plane")
-        .or((object.kind() == "KubeadmControlPlane").then_some(""))
+        .or(is_control_plane(object).then_some(""))
         .map(|_| "control-plane");
     let known = object.label(POOL).or(of_control_plane);
     known
         .or_else(|| object.label(DEPLOYMENT))
         .unwrap_or_else(|| object.name())
+}
+
+/// The name of a machine's MachineDeployment or control plane.
+fn owners_of(machine: &Object) -> impl Iterator<Item = &str> {
+    let labels = [DEPLOYMENT, "cluster.x-k8s.io/control-plane-name"];
+    labels.into_iter().filter_map(|label| machine.label(label))
 }
 
 /// The lines of a condition's message as one.
@@ -110,31 +117,16 @@ impl Observed {
 
     /// Whether a pool is as it was asked for. Counts lag behind a change, so each machine is held against the pool, too.
     fn is_settled_pool(&self, owner: &Object) -> bool {
-        let owned_by = |machine: &&Object| {
-            let names = [DEPLOYMENT, "cluster.x-k8s.io/control-plane-name"];
-            names
-                .iter()
-                .any(|name| machine.label(name) == Some(owner.name()))
+        let owned_by = |machine: &&Object| owners_of(machine).any(|name| name == owner.name());
+        let (version, template) = match is_control_plane(owner) {
+            true => ("/spec/version", MACHINES_OF_CONTROL_PLANE),
+            false => ("/spec/template/spec/version", MACHINES_OF_WORKERS),
         };
-        let wanted = |of_control_plane: &str, of_workers: &str| {
-            let is_control_plane = owner.kind() == "KubeadmControlPlane";
-            owner
-                .text(if is_control_plane {
-                    of_control_plane
-                } else {
-                    of_workers
-                })
-                .to_owned()
-        };
-        let version = wanted("/spec/version", "/spec/template/spec/version");
-        let template = wanted(
-            "/spec/machineTemplate/spec/infrastructureRef/name",
-            "/spec/template/spec/infrastructureRef/name",
-        );
+        let (version, template) = (owner.text(version), owner.text(template));
         let is_as_wanted = |machine: &Object| {
             let of_maas = self.maas_machine(machine);
             machine.text("/spec/version") == version
-                && of_maas.and_then(|it| it.annotation(CLONED_FROM)) == Some(&template)
+                && of_maas.and_then(|it| it.annotation(CLONED_FROM)) == Some(template)
         };
         let mut machines = self.machines.iter().filter(owned_by);
         is_content(owner) && (is_on_delete(owner) || machines.all(is_as_wanted))
@@ -200,6 +192,10 @@ impl Observed {
         seen.collect()
     }
 
+    fn machine(&self, uid: &str) -> Option<&Object> {
+        self.machines.iter().find(|it| it.uid() == uid)
+    }
+
     /// What the provider has made of a machine.
     pub(super) fn maas_machine(&self, machine: &Object) -> Option<&Object> {
         let name = machine.text("/spec/infrastructureRef/name");
@@ -218,20 +214,13 @@ impl Observed {
 
     /// Whether a node belongs to one of these MachineDeployments or control planes.
     pub(super) fn is_of(&self, uid: &str, owners: &BTreeSet<String>) -> bool {
-        let names = [DEPLOYMENT, "cluster.x-k8s.io/control-plane-name"];
-        let mut machines = self.machines.iter();
-        let machine = machines.find(|it| it.uid() == uid);
-        machine.is_some_and(|machine| {
-            let mut names = names.iter().filter_map(|name| machine.label(name));
-            names.any(|name| owners.contains(name))
-        })
+        let mut names = self.machine(uid).into_iter().flat_map(owners_of);
+        names.any(|name| owners.contains(name))
     }
 
     /// Whether a node has a machine in MAAS.
     pub(super) fn has_machine(&self, uid: &str) -> bool {
-        let mut machines = self.machines.iter();
-        let machine = machines.find(|it| it.uid() == uid);
-        let of_maas = machine.and_then(|it| self.maas_machine(it));
+        let of_maas = self.machine(uid).and_then(|it| self.maas_machine(it));
         of_maas.is_some_and(|it| !it.text("/spec/systemID").is_empty())
     }
 
@@ -258,15 +247,9 @@ impl Observed {
         let is_ready = machine.is("Ready") && machine.leaving_since_ms().is_none();
         let has_machine = !of_maas_text("/spec/systemID").is_empty();
         // The provider remembers the name of a machine that it has given back.
-        let names = [
-            machine.text("/status/nodeRef/name"),
-            if has_machine {
-                of_maas_text("/status/hostname")
-            } else {
-                ""
-            },
-        ];
-        let mut names = names.into_iter().filter(|name| !name.is_empty());
+        let hostname = has_machine.then(|| of_maas_text("/status/hostname"));
+        let names = [machine.text("/status/nodeRef/name")].into_iter();
+        let mut names = names.chain(hostname).filter(|name| !name.is_empty());
         let zone = [
             of_maas_text("/spec/failureDomain"),
             machine.text("/spec/failureDomain"),
@@ -321,17 +304,12 @@ impl Observed {
 
     /// How many machines are wanted in all.
     pub(super) fn wanted(&self) -> u32 {
-        let sizes = self
-            .owners()
-            .map(|it| it.number("/spec/replicas").unwrap_or(1));
-        sizes.sum()
+        self.owners().map(Object::size).sum()
     }
 
     /// Whether a machine is what its pool asks for, and has this version of Kubernetes.
     pub(super) fn is_current(&self, uid: &str, version: &str) -> bool {
-        let mut machines = self.machines.iter();
-        let machine = machines.find(|it| it.uid() == uid);
-        machine.is_some_and(|machine| {
+        self.machine(uid).is_some_and(|machine| {
             let is_outdated = machine.is_outdated()
                 || (!version.is_empty() && machine.text("/spec/version") != version);
             machine.leaving_since_ms().is_none() && !is_outdated

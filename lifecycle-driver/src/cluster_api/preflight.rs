@@ -33,27 +33,16 @@ pub async fn check(
     match MaasFacts::gather(client, &document).await {
         Ok(facts) => {
             checks.push(key(&facts));
-            checks.push(maas::domain(&document, &facts));
-            checks.push(maas::image(&document, &facts));
-            checks.push(maas::placement(&document, &facts));
+            checks.extend(maas::names(&document, &facts));
             let now_ms = client.clock().now().as_millisecond();
             checks.push(machines(&document, &facts, now_ms));
         }
         Err(error) => {
             checks.extend(no_entry(CheckName::MaasServer, CheckName::MaasKey, &error));
-            let others = [
-                CheckName::Domain,
-                CheckName::Image,
-                CheckName::Placement,
-                CheckName::Machines,
-            ];
-            checks.extend(others.map(|name| Check::skipped(name, "MAAS could not be asked")));
+            checks.extend(maas::unasked());
         }
     }
-    for problem in checks.iter_mut().flat_map(|check| &mut check.problems) {
-        *problem = problem.clone().located(positions);
-    }
-    Preflight::of(checks, None)
+    Preflight::of(checks, None).located(positions)
 }
 
 /// What keeps the document from becoming manifests. What these leave out is said when they are written.
@@ -71,18 +60,16 @@ fn of_document(document: &ClusterDocument) -> Check {
 }
 
 fn key(facts: &MaasFacts) -> Check {
+    if !facts.user.is_no_administrator() {
+        return Check::passed(CheckName::MaasKey, facts.accepted());
+    }
     let message = format!(
         "{} is no administrator of MAAS: the provider could not make the cluster's DNS record",
         facts.user.username
     );
     let hint = "use an administrator's key here, and in the provider's Secret capmaas-manager-bootstrap-credentials";
     let problem = Problem::new(Code::ForbiddenRole, "", message).hint(hint);
-    let problems = Some(problem).filter(|_| facts.user.is_no_administrator());
-    Check::new(
-        CheckName::MaasKey,
-        facts.accepted(),
-        problems.into_iter().collect(),
-    )
+    Check::failed(CheckName::MaasKey, facts.accepted(), problem)
 }
 
 /// Machines of one pool in one zone: a MachineDeployment, or a part of the control plane.
@@ -163,17 +150,11 @@ fn machines(document: &ClusterDocument, facts: &MaasFacts, now_ms: i64) -> Check
             .hint(hint)
             .arg("machine", machine.hostname.clone())
     }));
-    let summary: Vec<String> = found
-        .map(|(group, found)| {
-            format!(
-                "{} need {}, {} fit",
-                group.called(),
-                found.need,
-                found.fitting
-            )
-        })
-        .collect();
-    Check::new(NAME, summary.join(", "), problems)
+    let summary = found.map(|(group, found)| {
+        let (need, fitting) = (found.need, found.fitting);
+        format!("{} need {need}, {fitting} fit", group.called())
+    });
+    Check::new(NAME, summary.collect::<Vec<_>>().join(", "), problems)
 }
 
 impl Group {
@@ -188,13 +169,8 @@ impl Group {
         if is_virtual(&self.spec) {
             return no_room(&self.spec, found, facts, &self.path);
         }
-        let PoolSpec {
-            min_cpu,
-            min_mem_mib,
-            tags,
-            ..
-        } = &self.spec;
-        let tags = match tags.as_slice() {
+        let (min_cpu, min_mem_mib) = (self.spec.min_cpu, self.spec.min_mem_mib);
+        let tags = match self.spec.tags.as_slice() {
             [] => String::new(),
             tags => format!(" with the tag {}", tags.join(", ")),
         };
@@ -209,18 +185,11 @@ impl Group {
                 found.need,
                 found.missing()
             );
-            let excluded = found.excluded.iter();
-            let excluded: Vec<String> = excluded
-                .map(|(why, count)| format!("{count} {}", why.text()))
-                .collect();
+
             let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message);
             return Some(
                 problem
-                    .hint(format!(
-                        "{}{}",
-                        maas::others(&excluded),
-                        facts.in_place_of_missing(&self.spec).unwrap_or_default()
-                    ))
+                    .hint(maas::shortage_hint(&self.spec, found, facts))
                     .arg("pool", self.pool.clone())
                     .arg("need", found.need)
                     .arg("missing", found.missing()),
@@ -232,13 +201,10 @@ impl Group {
                 "{} has no spare one of the {kind}: a new version would wait for one without end",
                 self.called()
             );
-            Problem::new(
-                Code::NoSpare,
-                format!("{}/rolling_update", self.path),
-                message,
-            )
-            .into_warning()
-            .hint("add a machine, or choose contract_first")
+            let place = format!("{}/rolling_update", self.path);
+            Problem::new(Code::NoSpare, place, message)
+                .into_warning()
+                .hint("add a machine, or choose contract_first")
         })
     }
 }

@@ -178,7 +178,7 @@ impl Work {
 fn as_it_is(target: &ClusterSpec, replaced: &BTreeSet<&str>, seen: &Observed) -> ClusterSpec {
     let mut sizes: BTreeMap<&str, u32> = BTreeMap::new();
     for owner in seen.owners() {
-        *sizes.entry(pool_of(owner)).or_default() += owner.number("/spec/replicas").unwrap_or(1);
+        *sizes.entry(pool_of(owner)).or_default() += owner.size();
     }
     let workers = sizes.iter();
     let workers = workers.filter(|(name, size)| **size > 0 || target.pool(name).is_none());

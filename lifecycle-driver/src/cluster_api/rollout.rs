@@ -53,12 +53,8 @@ pub(super) struct ClusterApiRollout<'a> {
 
 /// What is sent to the management cluster.
 pub(super) enum Step {
-    Apply {
-        stage: Stage,
-        /// The machines that go first from pools that get smaller.
-        leaving: Vec<String>,
-        permit: Permit,
-    },
+    /// A stage, with the machines that go first from pools that get smaller.
+    Apply(Stage, Vec<String>, Permit),
     /// Objects that the document no longer has.
     Remove(Vec<Object>, Permit),
 }
@@ -177,22 +173,16 @@ impl Backend for ClusterApiRollout<'_> {
         let pools: BTreeSet<&str> = stage.objects.iter().map(pool_of).collect();
         let leaving = work.leaving.iter().filter(|it| pools.contains(&*it.pool));
         let leaving = leaving.map(|it| it.machine.clone()).collect();
-        Ok(Next::Send(Step::Apply {
-            stage,
-            leaving,
-            permit,
-        }))
+        Ok(Next::Send(Step::Apply(stage, leaving, permit)))
     }
 
     async fn send(&mut self, step: Step, report: &Reporter) -> Result<Then, Error> {
         (self.settled, self.enough) = (0, SETTLED_POLLS);
         self.is_broken_off = true;
         match step {
-            Step::Apply {
-                stage,
-                leaving,
-                permit,
-            } => self.apply(stage, &leaving, permit, report).await?,
+            Step::Apply(stage, leaving, permit) => {
+                self.apply(stage, &leaving, permit, report).await?;
+            }
             Step::Remove(surplus, permit) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
                 report.begin(format!("removing {}", names.join(", "))).await;

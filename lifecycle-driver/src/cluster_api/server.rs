@@ -15,6 +15,7 @@ use super::kinds::{CLUSTER, Kind, MACHINE, NEEDED};
 use super::object::Object;
 use crate::agreement::Permit;
 use crate::operation::Reporter;
+use crate::tolerated::if_found;
 use crate::until::repeat;
 
 /// Under this name the API server remembers which fields are this program's.
@@ -32,9 +33,8 @@ impl ClusterApiDriver {
     ) -> Result<(Option<Object>, Option<Millis>), Error> {
         let path = format!("{}/{name}", kind.path(&self.namespace));
         let call = self.api.call("kubernetes.get", Method::GET, &path, None)?;
-        let answer = match self.api.execute(&call).await {
-            Err(error) if error.kind() == ErrorKind::NotFound => return Ok((None, None)),
-            answer => answer?,
+        let Some(answer) = if_found(self.api.execute(&call).await)? else {
+            return Ok((None, None));
         };
         let date = answer.headers().get(header::DATE);
         let date = date.and_then(|date| rfc2822::parse(date.to_str().ok()?).ok());
@@ -65,6 +65,16 @@ impl ClusterApiDriver {
         Ok(found)
     }
 
+    /// The same of several kinds, asked for side by side.
+    pub(super) async fn all_of(
+        &self,
+        kinds: &[&Kind],
+        cluster: &str,
+    ) -> Result<Vec<Object>, Error> {
+        let lists = kinds.iter().map(|kind| self.of_cluster(kind, cluster));
+        Ok(try_join_all(lists).await?.concat())
+    }
+
     /// Applies an object, or only asks what would become of it: nobody may do more without a permit. Fields that it does not have stay as they are.
     async fn put(&self, object: &Object, permit: Option<Permit>) -> Result<Object, Error> {
         let path = Kind::of(object)?.path(&self.namespace);
@@ -92,22 +102,9 @@ impl ClusterApiDriver {
 
     /// Has a machine go before the others when there are to be fewer.
     pub(super) async fn remove_first(&self, machine: &str) -> Result<(), Error> {
-        let path = format!(
-            "{}/{machine}?fieldManager={MANAGER}",
-            MACHINE.path(&self.namespace)
-        );
-        let chosen =
-            json!({"metadata": {"annotations": {"cluster.x-k8s.io/delete-machine": "yes"}}});
-        let call = self.api.call(
-            "kubernetes.remove_first",
-            Method::PATCH,
-            &path,
-            Some(&chosen),
-        )?;
-        match self.api.execute(&call.idempotent(true)).await {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-            outcome => outcome.map(drop),
-        }
+        let chosen = json!({"cluster.x-k8s.io/delete-machine": "yes"});
+        let noted = self.set_annotations("kubernetes.remove_first", &MACHINE, machine, chosen);
+        if_found(noted.await).map(drop)
     }
 
     /// Notes on a cluster which replacement of machines is approved, or takes the note away.
@@ -116,17 +113,26 @@ impl ClusterApiDriver {
         cluster: &str,
         note: Option<&str>,
     ) -> Result<(), Error> {
-        let path = CLUSTER.path(&self.namespace);
-        let path = format!("{path}/{cluster}?fieldManager={MANAGER}");
-        let change = json!({"metadata": {"annotations": {APPROVED_ANNOTATION: note}}});
-        let call = self.api.call(
+        let (operation, note) = (
             "kubernetes.note_approval",
-            Method::PATCH,
-            &path,
-            Some(&change),
-        )?;
-        let outcome = self.api.execute(&call.idempotent(true)).await;
-        outcome.map(drop)
+            json!({APPROVED_ANNOTATION: note}),
+        );
+        self.set_annotations(operation, &CLUSTER, cluster, note)
+            .await
+    }
+
+    /// Merges annotations into an object; `null` takes one away.
+    pub(super) async fn set_annotations(
+        &self,
+        operation: &'static str,
+        kind: &Kind,
+        name: &str,
+        annotations: Value,
+    ) -> Result<(), Error> {
+        let path = kind.path(&self.namespace);
+        let path = format!("{path}/{name}?fieldManager={MANAGER}");
+        let change = json!({"metadata": {"annotations": annotations}});
+        self.api.patch(operation, &path, &change).await
     }
 
     /// Deletes this very object, not a later one of its name. One that is gone already needs nothing.
@@ -137,46 +143,28 @@ impl ClusterApiDriver {
             "apiVersion": "v1", "kind": "DeleteOptions",
             "preconditions": {"uid": object.uid()}, "propagationPolicy": "Background",
         });
-        let call = self
-            .api
-            .call("kubernetes.delete", Method::DELETE, &path, Some(&this))?;
-        match self.api.execute(&call).await {
-            Err(error) if matches!(error.kind(), ErrorKind::NotFound) => Ok(()),
-            outcome => outcome.map(drop),
-        }
+        if_found(self.api.delete("kubernetes.delete", &path, &this).await).map(drop)
     }
 
     /// Whether the kubeconfig leads to a management cluster with kinds that this program knows.
     pub(super) async fn check_kinds(&self) -> Result<(), Error> {
-        let each = NEEDED
-            .iter()
-            .map(|(group, version, plural, brought_by)| async move {
-                let path = format!("/apis/{group}/{version}");
-                let call = self
-                    .api
-                    .call("kubernetes.kinds", Method::GET, &path, None)?;
-                let served: Value = match self.api.json(&call).await {
-                    Err(error) if error.kind() == ErrorKind::NotFound => Value::Null,
-                    served => served?,
-                };
-                let served = served["resources"].as_array().into_iter().flatten();
-                if served.clone().any(|kind| kind["name"] == **plural) {
-                    return Ok(());
-                }
-                Err(self.missing(group, version, brought_by).await)
-            });
+        let each = NEEDED.map(|(group, version, plural, brought_by)| async move {
+            let path = format!("/apis/{group}/{version}");
+            let served = if_found(self.api.get("kubernetes.kinds", &path).await)?;
+            let served: Value = served.unwrap_or_default();
+            let mut kinds = served["resources"].as_array().into_iter().flatten();
+            if kinds.any(|kind| kind["name"] == *plural) {
+                return Ok(());
+            }
+            Err(self.missing(group, version, brought_by).await)
+        });
         try_join_all(each).await.map(drop)
     }
 
     async fn missing(&self, group: &str, version: &str, brought_by: &str) -> Error {
-        let versions = async {
-            let path = format!("/apis/{group}");
-            let call = self
-                .api
-                .call("kubernetes.kinds", Method::GET, &path, None)?;
-            self.api.json::<Value>(&call).await
-        };
-        let versions = versions.await.unwrap_or_default();
+        let path = format!("/apis/{group}");
+        let versions = self.api.get::<Value>("kubernetes.kinds", &path).await;
+        let versions = versions.unwrap_or_default();
         let versions = versions["versions"].as_array().into_iter().flatten();
         let versions: Vec<&str> = versions.filter_map(|it| it["version"].as_str()).collect();
         let file = &self.api.file;
@@ -198,8 +186,7 @@ impl ClusterApiDriver {
     pub(super) async fn ensure_namespace(&self) -> Result<bool, Error> {
         let name = &self.namespace;
         let path = format!("/api/v1/namespaces/{name}");
-        let call = self.api.call("kubernetes.get", Method::GET, &path, None)?;
-        let found: Option<Object> = match self.api.json(&call).await {
+        let found: Option<Object> = match self.api.get("kubernetes.get", &path).await {
             Err(error) if error.kind() == ErrorKind::NotFound => None,
             // Whoever may not look at it may work in it all the same.
             Err(error) if error.kind() == ErrorKind::Forbidden => return Ok(false),
@@ -232,17 +219,14 @@ fn is_webhook_away(error: &Error) -> bool {
 /// Names the object in an error, and who keeps fields that it would change.
 fn about(error: &Error, object: &Object) -> Error {
     let called = format!("{} {}", object.kind(), object.name());
-    let conflicts = error.fields().iter().flat_map(|(field, messages)| {
-        let owners = messages.iter().filter_map(|message| {
-            let owner = message
-                .strip_prefix("conflict with \"")?
-                .split('"')
-                .next()?;
-            Some((field.trim_start_matches('.').to_owned(), owner.to_owned()))
-        });
-        owners.collect::<Vec<_>>()
-    });
-    let conflicts: Vec<(String, String)> = conflicts.collect();
+    let mut conflicts = Vec::new();
+    for (field, messages) in error.fields() {
+        let owners = messages
+            .iter()
+            .filter_map(|it| it.strip_prefix("conflict with \""));
+        let owners = owners.filter_map(|rest| rest.split('"').next());
+        conflicts.extend(owners.map(|owner| (field.trim_start_matches('.'), owner)));
+    }
     if error.kind() != ErrorKind::StateConflict || conflicts.is_empty() {
         let message = format!("{called}: {}", error.message());
         let hint = error.hint().map(str::to_owned);

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use async_trait::async_trait;
-use http::Method;
 use maas_client::NodeStatus;
 use palette_client::Kubeconfig;
 use sdk_transport::{Error, ErrorKind};
@@ -13,9 +12,9 @@ use super::ClusterApiDriver;
 use super::kinds::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK};
 use super::object::Object;
 use super::observed::{Observed, pool_of};
-use super::server::MANAGER;
 use crate::cluster_manager::{ClusterManager, ManagedWorker, ManagedWorkers};
 use crate::drain_rule::DrainRule;
+use crate::tolerated::tolerate;
 
 /// Whatever its value, the provider leaves a MaasMachine with it as it is.
 const PAUSED: &str = "cluster.x-k8s.io/paused";
@@ -39,10 +38,8 @@ impl Observed {
         let pools = self.deployments.iter().map(|pool| {
             let limit = pool.number("/spec/template/spec/deletion/nodeDrainTimeoutSeconds");
             let limit = limit.filter(|seconds| *seconds > 0);
-            (
-                pool_of(pool).to_owned(),
-                limit.unwrap_or(ManagedWorkers::DRAIN_DEADLINE_S),
-            )
+            let limit = limit.unwrap_or(ManagedWorkers::DRAIN_DEADLINE_S);
+            (pool_of(pool).to_owned(), limit)
         });
         let pools: BTreeMap<String, u32> = pools.collect();
         let mut workers = Vec::new();
@@ -54,10 +51,8 @@ impl Observed {
             if system_id.is_empty() || !pools.contains_key(pool) {
                 continue;
             }
-            let (is_held, is_leaving) = (
-                is_held(of_maas, PAUSED),
-                machine.leaving_since_ms().is_some(),
-            );
+            let is_held = is_held(of_maas, PAUSED);
+            let is_leaving = machine.leaving_since_ms().is_some();
             if is_leaving && !is_held {
                 continue;
             }
@@ -143,12 +138,8 @@ impl ClusterApiDriver {
     async fn given_up_s(&self, cluster: &str) -> Result<Option<u32>, Error> {
         let path = MACHINE_HEALTH_CHECK.path(&self.namespace);
         let found = self.api.list("kubernetes.health_checks", &path, "").await;
-        let checks: Vec<Value> = match found {
-            Err(error) if matches!(error.kind(), ErrorKind::Forbidden | ErrorKind::NotFound) => {
-                return Ok(None);
-            }
-            found => found?,
-        };
+        let checks = tolerate(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+        let checks: Vec<Value> = checks.unwrap_or_default();
         let ours = checks
             .iter()
             .filter(|it| it["spec"]["clusterName"] == *cluster);
@@ -183,16 +174,13 @@ impl ClusterApiDriver {
         if object.annotation(key).is_some() && !is_held(object, key) {
             return Ok(());
         }
-        let path = kind.path(&self.namespace);
-        let path = format!("{path}/{}?fieldManager={MANAGER}", object.name());
+
         let value = value.map(|value| format!("{OURS}{value}"));
-        let change = json!({"metadata": {"annotations": {key: value}}});
-        let call = self
-            .api
-            .call("kubernetes.annotate", Method::PATCH, &path, Some(&change))?;
-        match self.api.execute(&call.idempotent(true)).await {
+        let change = json!({key: value});
+        let noted = self.set_annotations("kubernetes.annotate", kind, object.name(), change);
+        match noted.await {
             Err(error) if error.kind() == ErrorKind::NotFound && value.is_none() => Ok(()),
-            outcome => outcome.map(drop),
+            outcome => outcome,
         }
     }
 }
@@ -204,7 +192,7 @@ impl ClusterManager for ClusterApiDriver {
     }
 
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
-        let seen = self.there(cluster).await?;
+        let (seen, _) = self.there(cluster).await?;
         let (rules, unread_rules) = self.drain_rules().await?;
         Ok(ManagedWorkers {
             unread_rules,

@@ -12,6 +12,7 @@ use super::upgrade::WORKERS_BEHIND;
 use crate::{Change, Problem};
 
 /// What makes a cluster as described.
+#[derive(Default)]
 pub(super) struct Work {
     pub(super) seen: Observed,
     pub(super) stages: Vec<Stage>,

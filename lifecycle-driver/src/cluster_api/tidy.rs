@@ -2,25 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use futures_util::future::try_join_all;
 use lifecycle_core::Millis;
 use sdk_transport::Error;
 
 use super::ClusterApiDriver;
 use super::kinds::{
     CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
-    MACHINE_TEMPLATE,
+    MACHINE_TEMPLATE, templates_of,
 };
 use super::object::Object;
 use super::observed::CLONED_FROM;
 use super::server::MANAGER;
-
-/// Where an object names the template that it makes machines from, or was made from.
-const REFERENCES: [&str; 3] = [
-    "/spec/machineTemplate/spec/infrastructureRef/name",
-    "/spec/template/spec/infrastructureRef/name",
-    "/spec/template/spec/bootstrap/configRef/name",
-];
 
 impl ClusterApiDriver {
     /// Removes templates that nothing refers to, earlier ones and those that this operation `applied` itself. That they stay would do no harm, so no
@@ -40,8 +32,7 @@ impl ClusterApiDriver {
         applied: &BTreeSet<String>,
     ) -> Result<Vec<Object>, Error> {
         let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
-        let templates = templates.map(|kind| self.of_cluster(kind, cluster));
-        let templates = try_join_all(templates).await?;
+        let mut templates = self.all_of(&templates, cluster).await?;
         // Sets without machines name theirs, too: Cluster API goes back to them.
         let users = [
             &CONTROL_PLANE,
@@ -49,15 +40,10 @@ impl ClusterApiDriver {
             &MACHINE_SET,
             &MAAS_MACHINE,
         ];
-        let users = users.map(|kind| self.of_cluster(kind, cluster));
-        let users: Vec<Object> = try_join_all(users).await?.into_iter().flatten().collect();
-        let used: BTreeSet<&str> = users
-            .iter()
-            .flat_map(|user| {
-                let named = REFERENCES.iter().map(|place| user.text(place));
-                named.chain(user.annotation(CLONED_FROM))
-            })
-            .collect();
+        let users = self.all_of(&users, cluster).await?;
+        let named = users.iter().flat_map(templates_of).map(|(name, _)| name);
+        let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
+        let used: BTreeSet<&str> = named.chain(cloned).collect();
         let is_unused = |template: &Object| {
             // Another program may have made it a moment ago, and refer to it in the next.
             let is_old = template
@@ -66,6 +52,7 @@ impl ClusterApiDriver {
             let is_done = is_old || applied.contains(template.name());
             is_done && template.managers().contains(&MANAGER) && !used.contains(template.name())
         };
-        Ok(templates.into_iter().flatten().filter(is_unused).collect())
+        templates.retain(is_unused);
+        Ok(templates)
     }
 }

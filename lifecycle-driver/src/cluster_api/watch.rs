@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{MachineStatus, Millis};
+use lifecycle_core::Millis;
 use maas_client::MachineFilter;
 use sdk_transport::{Error, ErrorKind};
 
@@ -11,7 +11,7 @@ use super::kinds::{CLUSTER, CONTROL_PLANE, MAAS_MACHINE, MACHINE, MACHINE_DEPLOY
 use super::observed::Observed;
 use super::waits::Wait;
 use crate::Resource;
-use crate::facts::maas::{is_being_released, is_free, machines_by, status};
+use crate::facts::maas::{is_being_released, is_free, is_in_use, machines_by, status};
 use crate::late::late;
 use crate::look::{Look, MachineSeen};
 use crate::machine_failures::MachineFailures;
@@ -55,13 +55,10 @@ impl ClusterApiDriver {
         let machines = machines_by(MachineFilter::system_id, &ids, &self.maas).await?;
         let machines = machines.into_iter().map(|machine| {
             let status = status(machine.status);
-            // What the provider has let go of and somebody uses is used by somebody else.
-            let is_in_use = matches!(
-                status,
-                MachineStatus::Allocated | MachineStatus::Deploying | MachineStatus::Deployed
-            );
             let is_taken = taken.contains_key(&machine.system_id);
-            let back = !is_taken && !is_being_released(status) && (is_free(status) || is_in_use);
+            // What the provider has let go of and somebody uses is used by somebody else.
+            let back =
+                !is_taken && !is_being_released(status) && (is_free(status) || is_in_use(status));
             let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
             MachineSeen::of(machine, pool, back, (before, at_ms))
         });

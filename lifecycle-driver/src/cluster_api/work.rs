@@ -6,7 +6,7 @@ use cluster_api::{Options, Refused, manifests};
 use futures_util::future::{join_all, try_join_all};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::{Code, Severity, Version};
+use lifecycle_core::{Code, Version};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
@@ -14,9 +14,9 @@ use super::ClusterApiDriver;
 use super::changes::{Pair, catching_up, changes, replaced_owners};
 use super::kinds::{
     CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
-    MACHINE_TEMPLATE, RESOURCE_SET, SECRET,
+    MACHINE_TEMPLATE, RESOURCE_SET, SECRET, templates_of,
 };
-use super::object::{Object, is_worker_pool};
+use super::object::{Object, is_control_plane, is_worker_pool};
 use super::observed::{Observed, pool_of};
 use super::remove_first::first_to_go;
 use super::server::{CLUSTER_NAME, MANAGER};
@@ -54,32 +54,6 @@ fn objects_of(
     Ok((objects.collect(), warnings.collect()))
 }
 
-/// The names of the templates that an object makes machines from.
-fn templates_of(owner: &Object) -> impl Iterator<Item = (&str, &'static Kind)> {
-    let references = [
-        (
-            "/spec/machineTemplate/spec/infrastructureRef/name",
-            &MACHINE_TEMPLATE,
-        ),
-        (
-            "/spec/template/spec/infrastructureRef/name",
-            &MACHINE_TEMPLATE,
-        ),
-        (
-            "/spec/template/spec/bootstrap/configRef/name",
-            &KUBEADM_TEMPLATE,
-        ),
-    ];
-    let names = references
-        .into_iter()
-        .map(|(place, kind)| (owner.text(place), kind));
-    names.filter(|(name, _)| !name.is_empty())
-}
-
-fn is_control_plane(object: &Object) -> bool {
-    object.kind() == "KubeadmControlPlane"
-}
-
 impl ClusterApiDriver {
     /// What has to be done, with everything that is known to stand in the way. Changes nothing.
     ///
@@ -96,8 +70,7 @@ impl ClusterApiDriver {
         let name = &document.name;
         let refused = |refused: Refused| {
             let problems = refused.findings.into_iter().map(Problem::from);
-            let problems: Vec<Problem> = problems.map(|it| it.located(&positions)).collect();
-            refused_all(&problems)
+            refused_all(&located(problems.collect(), &positions))
         };
         let (_, mut warnings) = objects_of(&document, &self.namespace, &[]).map_err(refused)?;
         self.check_kinds().await?;
@@ -108,11 +81,7 @@ impl ClusterApiDriver {
         );
         let (seen, images) = (seen?, images?);
         let images: Vec<String> = images.into_iter().map(|image| image.name).collect();
-        if seen
-            .cluster
-            .as_ref()
-            .is_some_and(|it| it.leaving_since_ms().is_some())
-        {
+        if seen.state() == "Deleting" {
             return Err(crate::delete::being_deleted(name));
         }
         let earlier = self.in_use(&seen).await?;
@@ -139,16 +108,12 @@ impl ClusterApiDriver {
         let mut answer = Work {
             seen,
             leaving,
-            stages: Vec::new(),
             surplus,
-            changes: Vec::new(),
-            replaced_owners: BTreeSet::new(),
-            catching_up: BTreeSet::new(),
-            differing: BTreeSet::new(),
             warnings: located(warnings, &positions),
             detour: upgrade::detour(&steps).map(|it| it.located(&positions)),
             versions_between: count(steps.iter()) - 1,
             blockers: located(blockers, &positions),
+            ..Work::default()
         };
         if answer.blockers.iter().all(Problem::is_about_capacity) {
             // The API server would refuse more than one minor version at a time.
@@ -202,11 +167,8 @@ impl ClusterApiDriver {
         let Some(cluster) = &seen.cluster else {
             return Ok(Vec::new());
         };
-        let (machines, kubeadm) = tokio::try_join!(
-            self.of_cluster(&MACHINE_TEMPLATE, cluster.name()),
-            self.of_cluster(&KUBEADM_TEMPLATE, cluster.name()),
-        )?;
-        let mut objects: Vec<Object> = machines.into_iter().chain(kubeadm).collect();
+        let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
+        let mut objects = self.all_of(&templates, cluster.name()).await?;
         // Templates that `kubectl` has applied do not carry the cluster's name.
         let infrastructure = cluster.text("/spec/infrastructureRef/name");
         let named = seen.owners().flat_map(templates_of);
@@ -228,14 +190,9 @@ impl ClusterApiDriver {
         let wanted = objects.iter().find(|it| it.kind() == "Cluster")?;
         let references = ["/spec/controlPlaneRef", "/spec/infrastructureRef"];
         let differs = references.iter().any(|reference| {
-            let part = |object: &Object, part: &str| {
-                object.text(&format!("{reference}/{part}")).to_owned()
-            };
-            let is_set = !part(there, "name").is_empty();
-            is_set
-                && ["kind", "name"]
-                    .iter()
-                    .any(|it| part(there, it) != part(wanted, it))
+            let places = ["name", "kind"].map(|part| format!("{reference}/{part}"));
+            let is_set = !there.text(&places[0]).is_empty();
+            is_set && places.iter().any(|it| there.text(it) != wanted.text(it))
         });
         let message = format!(
             "the namespace {} has another cluster named {name}, which was not made from such a document",
@@ -315,18 +272,14 @@ impl ClusterApiDriver {
             &CONFIG_MAP,
             &SECRET,
         ];
-        let found = kinds.map(|kind| self.of_cluster(kind, cluster.name()));
-        Ok(try_join_all(found).await?.into_iter().flatten().collect())
+        self.all_of(&kinds, cluster.name()).await
     }
 }
 
 /// What an earlier document had and this one has not. Pools of others stay, and are mentioned.
 fn surplus(wanted: &[Object], others: &[Object], warnings: &mut Vec<Problem>) -> Vec<Object> {
     let found = others.iter().cloned();
-    let is_wanted = |object: &Object| {
-        let mut wanted = wanted.iter();
-        wanted.any(|it| (it.kind(), it.name()) == (object.kind(), object.name()))
-    };
+    let is_wanted = |object: &Object| wanted.iter().any(|it| it.key() == object.key());
     let (ours, of_others): (Vec<Object>, Vec<Object>) = found
         .filter(|object| !is_wanted(object) && object.leaving_since_ms().is_none())
         .partition(|object| object.managers().contains(&MANAGER));
@@ -354,13 +307,9 @@ fn in_maas(preflight: &Preflight, is_new: bool) -> impl Iterator<Item = Problem>
             // The provider has a key of its own.
             let is_about_key =
                 check.name == CheckName::MaasKey && problem.code == Code::ForbiddenRole.as_str();
-            Problem {
-                severity: if is_about_key {
-                    Severity::Warning
-                } else {
-                    problem.severity
-                },
-                ..problem
+            match is_about_key {
+                true => problem.into_warning(),
+                false => problem,
             }
         })
     })

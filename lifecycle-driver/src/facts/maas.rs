@@ -196,23 +196,16 @@ async fn domains(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
 }
 
 pub(crate) async fn images(maas: &maas_client::Client) -> Result<Vec<Image>, Error> {
-    let resources = maas
-        .boot_resources()
-        .list(&Default::default())
-        .await?
-        .complete()?;
-    Ok(resources
-        .into_iter()
-        .map(|resource| {
-            let arch = resource.architecture.split('/').next();
-            let arch = arch.unwrap_or_default().to_owned();
-            Image {
-                name: resource.deployed_as(),
-                arch,
-                resource,
-            }
-        })
-        .collect())
+    let resources = maas.boot_resources().list(&Default::default()).await?;
+    let images = resources.complete()?.into_iter().map(|resource| {
+        let arch = resource.architecture.split('/').next();
+        Image {
+            name: resource.deployed_as(),
+            arch: arch.unwrap_or_default().to_owned(),
+            resource,
+        }
+    });
+    Ok(images.collect())
 }
 
 /// The ranges of all subnets.
@@ -286,11 +279,8 @@ async fn list(
         .map(|pool| pool.resource_pool.as_str())
         .collect();
     if wanted.contains("") {
-        return Ok(maas
-            .machines()
-            .list(&MachineFilter::new())
-            .await?
-            .into_items());
+        let all = maas.machines().list(&MachineFilter::new()).await?;
+        return Ok(all.into_items());
     }
     // MAAS refuses the whole list for one unknown pool.
     let asked: Vec<String> = wanted
@@ -323,22 +313,16 @@ pub(crate) fn observed(machine: &maas_client::Machine) -> Machine {
     let mut disks: Vec<&maas_client::BlockDevice> =
         machine.physicalblockdevice_set.iter().collect();
     disks.sort_by_key(|disk| Some(disk.id) != boot);
+    let zone = machine.zone.as_ref().map(|zone| zone.name.clone());
+    let pool = machine.pool.as_ref().map(|pool| pool.name.clone());
     Machine {
         system_id: machine.system_id.clone(),
         hostname: machine.hostname.clone(),
         status: status(machine.status),
         status_since_ms: None,
         locked: machine.locked,
-        zone: machine
-            .zone
-            .as_ref()
-            .map(|zone| zone.name.clone())
-            .unwrap_or_default(),
-        resource_pool: machine
-            .pool
-            .as_ref()
-            .map(|pool| pool.name.clone())
-            .unwrap_or_default(),
+        zone: zone.unwrap_or_default(),
+        resource_pool: pool.unwrap_or_default(),
         arch: machine.architecture.clone(),
         cpu: machine.cpu_count,
         mem_mib: u32::try_from(machine.memory).unwrap_or(u32::MAX),
@@ -396,6 +380,14 @@ pub(crate) async fn machines_by(
 /// Whether MAAS can give the machine to somebody else.
 pub(crate) fn is_free(status: MachineStatus) -> bool {
     matches!(status, MachineStatus::Ready | MachineStatus::New)
+}
+
+/// Whether somebody has the machine, and installs or runs something on it.
+pub(crate) fn is_in_use(status: MachineStatus) -> bool {
+    matches!(
+        status,
+        MachineStatus::Allocated | MachineStatus::Deploying | MachineStatus::Deployed
+    )
 }
 
 /// Whether MAAS is releasing the machine, or erasing its disks before.

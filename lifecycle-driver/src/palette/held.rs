@@ -3,7 +3,7 @@
 use lifecycle_core::MachineStatus;
 
 use crate::Holder;
-use crate::facts::maas::{is_being_released, is_free};
+use crate::facts::maas::{is_being_released, is_free, is_in_use};
 
 /// Of a machine that a cluster holds or held: whose it was, and whether it was on its way back.
 #[derive(Default)]
@@ -22,11 +22,8 @@ impl Held {
         self.status = status;
         self.returning |= taken_anew || lost || is_free(status) || is_being_released(status);
         // One on its way back that somebody uses is used by somebody else.
-        let in_use = matches!(
-            status,
-            MachineStatus::Allocated | MachineStatus::Deploying | MachineStatus::Deployed
-        );
-        is_free(status) || lost || (self.returning && in_use)
+
+        is_free(status) || lost || (self.returning && is_in_use(status))
     }
 }
 

@@ -4,6 +4,7 @@ use std::fmt;
 
 use call_definitions::plain;
 use lifecycle_core::NetworkOwner;
+use lifecycle_core::spec::tree::Positions;
 use sdk_transport::Error;
 
 use crate::Problem;
@@ -124,6 +125,10 @@ impl Check {
         }
     }
 
+    pub(crate) fn passed(name: CheckName, summary: impl Into<String>) -> Self {
+        Self::new(name, summary, Vec::new())
+    }
+
     pub(crate) fn failed(name: CheckName, summary: impl Into<String>, problem: Problem) -> Self {
         Self::new(name, summary, vec![problem])
     }
@@ -162,6 +167,14 @@ impl Preflight {
             checks,
             addresses,
         }
+    }
+
+    /// The same, each finding with its place in the text of the document.
+    pub(crate) fn located(mut self, positions: &Positions) -> Self {
+        for problem in self.checks.iter_mut().flat_map(|check| &mut check.problems) {
+            *problem = problem.clone().located(positions);
+        }
+        self
     }
 
     /// Whether nothing stands in the way: [`Preflight::ok`] as a method.

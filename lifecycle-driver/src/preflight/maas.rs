@@ -1,9 +1,11 @@
 //! What is checked in MAAS.
 
+use std::collections::BTreeSet;
+
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    Code, Desired, Machine, ManagedBy, Millis, NetworkInput, NetworkOwner, Policy, PoolSpec,
-    Strategy, check_capacity, plan_network,
+    Code, Desired, Machine, ManagedBy, Millis, NetworkInput, NetworkOwner, Policy, PoolCapacity,
+    PoolSpec, Strategy, check_capacity, plan_network,
 };
 
 use super::check::{Check, CheckName};
@@ -13,26 +15,32 @@ use crate::facts::vm_hosts::is_virtual;
 use crate::facts::{MaasFacts, known_names};
 use crate::world::Parts;
 
+/// The checks that are skipped where MAAS does not answer.
+pub(crate) fn unasked() -> [Check; 4] {
+    use CheckName::{Domain, Image, Machines, Placement};
+    [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, "MAAS could not be asked"))
+}
+
+/// Whether MAAS has the domain, the image, the zones and the resource pools that a document names.
+pub(crate) fn names(document: &ClusterDocument, facts: &MaasFacts) -> [Check; 3] {
+    [domain, image, placement].map(|check| check(document, facts))
+}
+
 pub(crate) fn domain(document: &ClusterDocument, facts: &MaasFacts) -> Check {
     const NAME: CheckName = CheckName::Domain;
     match &facts.domains {
         Err(error) => Check::error(NAME, "cannot be read", error),
-        Ok(domains) if domains.contains(&document.domain) => {
-            Check::new(NAME, document.domain.clone(), Vec::new())
-        }
+        Ok(domains) if domains.contains(&document.domain) => Check::passed(NAME, &document.domain),
         Ok(domains) => {
             let message = format!("MAAS has no DNS domain {}", document.domain);
             let hint = known_names(&document.domain, domains.iter().map(String::as_str));
-            Check::failed(
-                NAME,
-                "not there",
-                Problem::new(Code::NotFound, "/domain", message).hint(hint),
-            )
+            let problem = Problem::new(Code::NotFound, "/domain", message).hint(hint);
+            Check::failed(NAME, "not there", problem)
         }
     }
 }
 
-pub(crate) fn image(document: &ClusterDocument, facts: &MaasFacts) -> Check {
+fn image(document: &ClusterDocument, facts: &MaasFacts) -> Check {
     const NAME: CheckName = CheckName::Image;
     let Some(wanted) = &document.image else {
         return Check::skipped(
@@ -44,42 +52,25 @@ pub(crate) fn image(document: &ClusterDocument, facts: &MaasFacts) -> Check {
         Ok(images) => images,
         Err(error) => return Check::error(NAME, "cannot be read", error),
     };
-    let mut arches: Vec<&str> = document
-        .plan()
-        .pools()
-        .filter_map(|pool| pool.arch.clone())
-        .map(|arch| {
-            if arch.starts_with("arm64") {
-                "arm64"
-            } else {
-                "amd64"
-            }
-        })
-        .collect();
-    arches.sort_unstable();
-    arches.dedup();
-    let problems: Vec<Problem> = arches
-        .iter()
-        .filter(|arch| {
-            !images
-                .iter()
-                .any(|image| image.is_called(wanted) && image.arch == **arch)
-        })
-        .map(|arch| {
+    let mut arches = BTreeSet::new();
+    for arch in document.plan().pools().filter_map(|it| it.arch.as_ref()) {
+        let is_arm = arch.starts_with("arm64");
+        arches.insert(if is_arm { "arm64" } else { "amd64" });
+    }
+    let mut problems = Vec::new();
+    for arch in &arches {
+        let known = images.iter().filter(|image| image.arch == *arch);
+        if !known.clone().any(|image| image.is_called(wanted)) {
             let message = format!("MAAS has no image {wanted} for {arch}");
-            let known = images
-                .iter()
-                .filter(|image| image.arch == **arch)
-                .map(|image| image.name.as_str());
-            Problem::new(Code::NotFound, "/image", message).hint(known_names(wanted, known))
-        })
-        .collect();
-    let summary = if problems.is_empty() {
-        format!("{wanted} for {}", arches.join(", "))
-    } else {
-        "not there".to_owned()
-    };
-    Check::new(NAME, summary, problems)
+            let hint = known_names(wanted, known.map(|image| image.name.as_str()));
+            problems.push(Problem::new(Code::NotFound, "/image", message).hint(hint));
+        }
+    }
+    if !problems.is_empty() {
+        return Check::new(NAME, "not there", problems);
+    }
+    let arches = Vec::from_iter(arches).join(", ");
+    Check::passed(NAME, format!("{wanted} for {arches}"))
 }
 
 pub(crate) fn placement(document: &ClusterDocument, facts: &MaasFacts) -> Check {
@@ -94,44 +85,23 @@ pub(crate) fn placement(document: &ClusterDocument, facts: &MaasFacts) -> Check 
         if !pool.resource_pool.is_empty() && !pools.contains(&pool.resource_pool) {
             let message = format!("MAAS has no resource pool {}", pool.resource_pool);
             let hint = known_names(&pool.resource_pool, pools.iter().map(String::as_str));
-            problems.push(
-                Problem::new(
-                    Code::NotFound,
-                    format!("{path}/machines/resource_pool"),
-                    message,
-                )
-                .hint(hint),
-            );
+            let place = format!("{path}/machines/resource_pool");
+            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
-        for (index, zone) in pool
-            .azs
-            .iter()
-            .enumerate()
-            .filter(|(_, zone)| !zones.contains(zone))
-        {
-            let message = format!("MAAS has no zone {zone}");
+        let named = pool.azs.iter().enumerate();
+        for (index, zone) in named.filter(|(_, zone)| !zones.contains(zone)) {
+            let place = format!("{path}/machines/availability_zones/{index}");
+            let problem = Problem::new(Code::AzUnknown, place, format!("MAAS has no zone {zone}"));
             let hint = known_names(zone, zones.iter().map(String::as_str));
-            problems.push(
-                Problem::new(
-                    Code::AzUnknown,
-                    format!("{path}/machines/availability_zones/{index}"),
-                    message,
-                )
-                .hint(hint)
-                .arg("zone", zone.clone()),
-            );
+            problems.push(problem.hint(hint).arg("zone", zone.clone()));
         }
     }
-    let summary = if problems.is_empty() {
-        format!(
-            "all known; MAAS has {} zones and {} pools",
-            zones.len(),
-            pools.len()
-        )
-    } else {
-        "not all known".to_owned()
-    };
-    Check::new(NAME, summary, problems)
+    if !problems.is_empty() {
+        return Check::new(NAME, "not all known", problems);
+    }
+    let (zones, pools) = (zones.len(), pools.len());
+    let summary = format!("all known; MAAS has {zones} zones and {pools} pools");
+    Check::passed(NAME, summary)
 }
 
 /// The pools of a specification with their places in the document.
@@ -148,18 +118,18 @@ pub(crate) fn pool_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &Po
     control_plane.chain(workers).collect()
 }
 
-/// Enough machines, and those that Expand First needs beside.
-/// What keeps machines out that a pool could take otherwise.
-pub(crate) fn others(excluded: &[String]) -> String {
-    match excluded {
-        [] => "there are no other machines in these resource pools".to_owned(),
-        some => format!(
-            "the other machines of these resource pools are: {}",
-            some.join(", ")
-        ),
+/// What keeps machines out that a pool could take otherwise, and what MAAS would do in their place.
+pub(crate) fn shortage_hint(pool: &PoolSpec, found: &PoolCapacity, facts: &MaasFacts) -> String {
+    let excluded = found.excluded.iter();
+    let excluded = excluded.map(|(why, count)| format!("{count} {}", why.text()));
+    let instead = facts.in_place_of_missing(pool).unwrap_or_default();
+    match &*excluded.collect::<Vec<_>>().join(", ") {
+        "" => format!("there are no other machines in these resource pools{instead}"),
+        some => format!("the other machines of these resource pools are: {some}{instead}"),
     }
 }
 
+/// Enough machines, and those that Expand First needs beside.
 pub(crate) fn machines(
     document: &ClusterDocument,
     facts: &MaasFacts,
@@ -168,18 +138,15 @@ pub(crate) fn machines(
 ) -> Check {
     const NAME: CheckName = CheckName::Machines;
     let machines = match &facts.machines {
-        Ok(machines) => machines.clone(),
+        Ok(machines) => machines,
         Err(error) => return Check::error(NAME, "cannot be read", error),
     };
     let plan = document.plan();
-    let report = check_capacity(
-        &plan,
-        &Parts {
-            machines: Some(machines),
-            ..Parts::default()
-        }
-        .world(now_ms, policy),
-    );
+    let parts = Parts {
+        machines: Some(machines.clone()),
+        ..Parts::default()
+    };
+    let report = check_capacity(&plan, &parts.world(now_ms, policy));
     let mut problems = Vec::new();
     for ((path, pool), found) in pool_paths(&plan).into_iter().zip(&report.pools) {
         let kind = format!(
@@ -203,18 +170,10 @@ pub(crate) fn machines(
                 found.available,
                 found.returning
             );
-            let excluded: Vec<String> = found
-                .excluded
-                .iter()
-                .map(|(why, count)| format!("{count} {}", why.text()))
-                .collect();
+
             problems.push(
                 Problem::new(Code::Capacity, format!("{path}/size"), message)
-                    .hint(format!(
-                        "{}{}",
-                        others(&excluded),
-                        facts.in_place_of_missing(pool).unwrap_or_default()
-                    ))
+                    .hint(shortage_hint(pool, found, facts))
                     .arg("pool", pool.id.clone())
                     .arg("need", found.need)
                     .arg("available", found.available),
@@ -231,10 +190,7 @@ pub(crate) fn machines(
             );
         }
     }
-    problems.extend(not_chosen_by(
-        document,
-        facts.machines.as_deref().unwrap_or_default(),
-    ));
+    problems.extend(not_chosen_by(document, machines));
     for (hostname, reasons) in &facts.unfit {
         let message = format!("{hostname} is free, but {reasons}");
         problems
@@ -321,23 +277,15 @@ pub(crate) fn network(
     };
     let plan = document.plan();
     let mut problems = Vec::new();
-    if let (Some(cidr), Some(_)) = (document.network.machine_subnet, facts)
-        && !subnets
-            .iter()
-            .any(|subnet| Some(&subnet.id) == plan.network.subnet.as_ref())
-    {
-        let names: Vec<String> = subnets
-            .iter()
-            .map(|subnet| subnet.cidr.to_string())
-            .collect();
+    let mut known = subnets.iter();
+    let subnet = known.find(|subnet| Some(&subnet.id) == plan.network.subnet.as_ref());
+    let free = subnet.map(|subnet| subnet.free_ips);
+    if let (Some(cidr), Some(_), None) = (document.network.machine_subnet, facts, subnet) {
+        let names: Vec<String> = subnets.iter().map(|it| it.cidr.to_string()).collect();
         let message = format!("MAAS has no subnet {cidr}");
         let hint = format!("its subnets are {}", names.join(", "));
         problems.push(Problem::new(Code::NotFound, "/network/machine_subnet", message).hint(hint));
     }
-    let free = subnets
-        .iter()
-        .find(|subnet| Some(&subnet.id) == plan.network.subnet.as_ref())
-        .map(|subnet| subnet.free_ips);
     let desired = Desired {
         clusters: vec![plan],
         ..Desired::default()
@@ -362,13 +310,8 @@ pub(crate) fn network(
         summary = format!("{summary}; {free} free in {cidr}");
     }
     if facts.is_none() && problems.is_empty() {
-        return (
-            Check::skipped(
-                NAME,
-                &format!("{summary}; MAAS could not be asked for its subnets"),
-            ),
-            owner,
-        );
+        let because = format!("{summary}; MAAS could not be asked for its subnets");
+        return (Check::skipped(NAME, &because), owner);
     }
     (Check::new(NAME, summary, problems), owner)
 }

@@ -54,11 +54,7 @@ impl Driver {
                 palette,
                 ..self.clone()
             }),
-            Err(error) => {
-                let mut problem = Problem::of_error(&error);
-                problem.path = "/palette/api_key".to_owned();
-                Err(Box::new(problem))
-            }
+            Err(error) => Err(Box::new(Problem::of_error(&error).at("/palette/api_key"))),
         }
     }
 

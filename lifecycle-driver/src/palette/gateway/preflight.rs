@@ -6,7 +6,7 @@ use std::time::Duration;
 use jiff::{Timestamp, fmt::rfc2822};
 use lifecycle_core::spec::GatewayDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::{Code, ManagedBy, NetworkOwner};
+use lifecycle_core::{Code, ManagedBy};
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
@@ -46,23 +46,20 @@ impl Driver {
             let palette = named.palette.with_response_log(palette_log.clone());
             let (mut maas, palette, dns, elsewhere) = tokio::join!(
                 MaasFacts::gather(&maas, &placed),
-                named.standing_gateway(&palette, gateway),
+                named.existing_gateway(&palette, gateway),
                 self.names(gateway),
                 self.elsewhere(gateway),
             );
             let ended = self.clock.now();
             let mut checks = vec![of_document(gateway)];
             checks.extend(elsewhere);
-            let planned_update = palette
-                .as_ref()
-                .ok()
-                .and_then(|(_, planned_update)| *planned_update);
+            let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
             match &mut maas {
                 Ok(facts) => {
-                    checks.push(self.key(gateway, facts, planned_update));
-                    if let Some(PlannedUpdate {
+                    checks.push(self.key(gateway, facts, existing));
+                    if let Some(Existing {
                         size: now @ 1.., ..
-                    }) = planned_update
+                    }) = existing
                     {
                         placed.control_plane.size = gateway.size.saturating_sub(now);
                         // Its nodes and its endpoint have theirs.
@@ -76,9 +73,9 @@ impl Driver {
                 }
             }
             match &palette {
-                Ok((who, planned_update)) => {
-                    checks.push(Check::new(CheckName::PaletteKey, who.clone(), Vec::new()));
-                    checks.push(name(gateway, *planned_update));
+                Ok((who, existing)) => {
+                    checks.push(Check::passed(CheckName::PaletteKey, who.clone()));
+                    checks.push(name(gateway, *existing));
                 }
                 Err(error) => {
                     checks.extend(no_entry(
@@ -112,26 +109,28 @@ impl Driver {
             placed.control_plane.size = gateway.size;
             let (network, addresses) = maas::network(&placed, maas.as_ref().ok(), &self.policy);
             checks.push(network);
-            located(checks, addresses, positions)
+            let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
+            problems.for_each(place);
+            Preflight::of(checks, addresses).located(positions)
         })
     }
 
     /// Who asks, and what there is of the gateway.
-    async fn standing_gateway(
+    async fn existing_gateway(
         &self,
         palette: &palette_client::Client,
         gateway: &GatewayDocument,
-    ) -> Result<(String, Option<PlannedUpdate>), Error> {
+    ) -> Result<(String, Option<Existing>), Error> {
         let user = palette.whoami().await?;
         let found = if_any(palette.gateways().find(&gateway.name).await)?;
-        let planned_update = match found {
-            Some(found) => Some(PlannedUpdate {
+        let existing = match found {
+            Some(found) => Some(Existing {
                 has_account: !found.spec.cloud_account_uid.is_empty(),
                 size: self.size_of(&found).await?,
             }),
             None => None,
         };
-        Ok((accepted(&user), planned_update))
+        Ok((accepted(&user), existing))
     }
 
     /// The number of nodes that a gateway has or is getting.
@@ -149,21 +148,20 @@ impl Driver {
         &self,
         gateway: &GatewayDocument,
         facts: &MaasFacts,
-        planned_update: Option<PlannedUpdate>,
+        existing: Option<Existing>,
     ) -> Check {
         const NAME: CheckName = CheckName::MaasKey;
-        if planned_update.is_some_and(|planned_update| planned_update.has_account) {
-            return Check::new(NAME, "the gateway has one", Vec::new());
+        if existing.is_some_and(|existing| existing.has_account) {
+            return Check::passed(NAME, "the gateway has one");
         }
         let key = self
             .gateway_credentials(gateway)
             .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
         if let Err(error) = key {
-            let mut problem = Problem::of_error(&error);
-            problem.path = "/maas/api_key".to_owned();
+            let problem = Problem::of_error(&error).at("/maas/api_key");
             return Check::failed(NAME, "the gateway has none", problem);
         }
-        Check::new(NAME, facts.accepted(), Vec::new())
+        Check::passed(NAME, facts.accepted())
     }
 
     /// What is wrong with the servers that the document names.
@@ -178,14 +176,9 @@ impl Driver {
         if let Some(theirs) = theirs
             && Url::parse(theirs).is_ok_and(|theirs| theirs.origin() != ours.origin())
         {
-            let version = match maas_client::Client::builder(theirs)
-                .retry(RetryPolicy::never())
-                .build()
-            {
-                Ok(client) => client.version().await.map(drop),
-                Err(error) => Err(error),
-            };
-            if let Err(error) = version {
+            let client = maas_client::Client::builder(theirs).retry(RetryPolicy::never());
+            let version = async { client.build()?.version().await };
+            if let Err(error) = version.await {
                 let message = format!("no MAAS answers here at {theirs}: {}", error.message());
                 let problem = Problem::new(Code::Invalid, "/maas/url", message)
                     .hint("the gateway's nodes must reach it there")
@@ -214,14 +207,11 @@ impl Driver {
             };
             match lookup_host((host, 443)).await {
                 Ok(_) => known.push(host.to_owned()),
-                Err(error) => problems.push(
-                    Problem::new(
-                        Code::NotFound,
-                        "",
-                        format!("DNS does not know {host}: {error}"),
-                    )
-                    .hint("the gateway's nodes need the name, too: add it to their DNS server"),
-                ),
+                Err(error) => {
+                    let message = format!("DNS does not know {host}: {error}");
+                    let hint = "the gateway's nodes need the name, too: add it to their DNS server";
+                    problems.push(Problem::new(Code::NotFound, "", message).hint(hint));
+                }
             }
         }
         let summary = match known.len() {
@@ -233,22 +223,9 @@ impl Driver {
     }
 }
 
-/// All checks, their findings where a gateway's document has them.
-fn located(
-    mut checks: Vec<Check>,
-    addresses: Option<NetworkOwner>,
-    positions: &Positions,
-) -> Preflight {
-    for problem in checks.iter_mut().flat_map(|check| &mut check.problems) {
-        place(problem);
-        *problem = problem.clone().located(positions);
-    }
-    Preflight::of(checks, addresses)
-}
-
 /// What there is of a gateway.
 #[derive(Clone, Copy)]
-struct PlannedUpdate {
+struct Existing {
     has_account: bool,
     /// The nodes that it has or is getting.
     size: u32,
@@ -266,12 +243,12 @@ fn of_document(gateway: &GatewayDocument) -> Check {
     Check::new(CheckName::Document, summary, problems.collect())
 }
 
-fn name(gateway: &GatewayDocument, planned_update: Option<PlannedUpdate>) -> Check {
+fn name(gateway: &GatewayDocument, existing: Option<Existing>) -> Check {
     const NAME: CheckName = CheckName::Name;
     let name = &gateway.name;
-    match planned_update {
-        None => Check::new(NAME, format!("{name} is free"), Vec::new()),
-        Some(PlannedUpdate { size, .. }) if size > gateway.size => {
+    match existing {
+        None => Check::passed(NAME, format!("{name} is free")),
+        Some(Existing { size, .. }) if size > gateway.size => {
             let message = format!("{name} has {size} nodes and cannot be made smaller");
             let problem = Problem::new(Code::PcgShrink, "/size", message).hint(format!(
                 "write `size: {size}`, or install a smaller one beside it, under another name"

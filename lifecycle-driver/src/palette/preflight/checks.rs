@@ -18,7 +18,7 @@ impl Driver {
         facts: &PaletteFacts,
     ) -> Vec<Check> {
         let mut checks = vec![
-            Check::new(CheckName::PaletteKey, accepted(&facts.user), Vec::new()),
+            Check::passed(CheckName::PaletteKey, accepted(&facts.user)),
             match &facts.accounts {
                 Ok(accounts) => {
                     let place = self.project.name().map(|name| match name {
@@ -28,62 +28,21 @@ impl Driver {
                     let place = place.unwrap_or_default();
                     let count = accounts.len();
                     let summary = format!("{place}MAAS cloud accounts that are visible: {count}");
-                    Check::new(CheckName::Project, summary, Vec::new())
+                    Check::passed(CheckName::Project, summary)
                 }
                 Err(error) => Check::error(CheckName::Project, "cannot be worked in", error),
             },
             gateway(document, facts),
             self.account(document, facts).await,
             self.profile(document, facts).await,
-            match &facts.cluster {
-                Ok(None) if facts.gateway(&document.name).is_some() => Check::failed(
-                    CheckName::Name,
-                    "taken",
-                    Problem::new(
-                        Code::NameTaken,
-                        "/name",
-                        format!("there is a gateway named {}", document.name),
-                    )
-                    .hint("choose another name: clusters and gateways share one set"),
-                ),
-                Ok(None) => Check::new(
-                    CheckName::Name,
-                    format!("{} is free", document.name),
-                    Vec::new(),
-                ),
-                Ok(Some(cluster)) => Check::failed(
-                    CheckName::Name,
-                    "taken",
-                    Problem::new(
-                        Code::NameTaken,
-                        "/name",
-                        format!(
-                            "a cluster named {} exists in state {}",
-                            document.name, cluster.state
-                        ),
-                    )
-                    .hint("choose another name; `update` waits for the cluster that there is and makes it as described, `delete` removes it")
-                    .arg("uid", cluster.uid.clone()),
-                ),
-                Err(error) => {
-                    let mut problem = Problem::of_error(error);
-                    problem.path = "/name".to_owned();
-                    Check::failed(CheckName::Name, "cannot be used", problem)
-                }
-            },
+            name(document, facts),
             backups(document, facts),
         ];
         if let Err(error) = &facts.accounts {
             // The same refusal again is no other finding.
-            for check in checks
-                .iter_mut()
-                .filter(|check| check.name != CheckName::Project)
-            {
-                if check
-                    .problems
-                    .iter()
-                    .any(|problem| problem.code == error.code())
-                {
+            for check in &mut checks {
+                let is_same = check.problems.iter().any(|it| it.code == error.code());
+                if is_same && check.name != CheckName::Project {
                     *check = Check::skipped(check.name, "the project cannot be worked in");
                 }
             }
@@ -93,13 +52,9 @@ impl Driver {
 
     /// An account of the tenant's with this name, which the project does not see.
     async fn namesake(&self, name: &str) -> Option<Problem> {
+        let accounts = self.palette.tenant().cloud_accounts();
         // Who may not look at the tenant's accounts is not told.
-        self.palette
-            .tenant()
-            .cloud_accounts()
-            .find(name)
-            .await
-            .ok()?;
+        accounts.find(name).await.ok()?;
         let message = format!(
             "the tenant has an account {name}, which it does not share with projects: another one is made"
         );
@@ -128,14 +83,9 @@ impl Driver {
         for name in wanted.variables.keys().filter(|name| !is_known(name)) {
             let place = name.replace('~', "~0").replace('/', "~1");
             let message = format!("the profile has no variable named {name}");
-            problems.push(
-                Problem::new(
-                    Code::NotFound,
-                    format!("/cluster_profile/variables/{place}"),
-                    message,
-                )
-                .hint(known_names(name, known.clone())),
-            );
+            let place = format!("/cluster_profile/variables/{place}");
+            let hint = known_names(name, known.clone());
+            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
         let unsaid = variables.iter().filter(|variable| {
             let name = &variable.name;
@@ -167,30 +117,15 @@ impl Driver {
         let Some(gateway) = facts.gateway(&wanted.gateway) else {
             return Check::skipped(NAME, "its gateway is not there");
         };
-        if let Some(account) = facts.account(&wanted.name) {
-            let other = |what: &str, theirs: &str| {
-                Check::failed(
-                    NAME,
-                    "is another one",
-                    Problem::new(
-                        Code::NameTaken,
-                        "/cloud_account/name",
-                        format!(
-                            "the account {} exists and has another {what}: {theirs}",
-                            wanted.name
-                        ),
-                    )
-                    .hint("choose another name for the account"),
-                )
+        let name = &wanted.name;
+        if let Some(account) = facts.account(name) {
+            let Some((what, theirs)) = self.account_mismatch(account, &gateway.metadata.uid) else {
+                return Check::passed(NAME, format!("{name} exists and is used"));
             };
-            return match self.account_mismatch(account, &gateway.metadata.uid) {
-                Some((what, theirs)) => other(what, &theirs),
-                None => Check::new(
-                    NAME,
-                    format!("{} exists and is used", wanted.name),
-                    Vec::new(),
-                ),
-            };
+            let message = format!("the account {name} exists and has another {what}: {theirs}");
+            let problem = Problem::new(Code::NameTaken, "/cloud_account/name", message)
+                .hint("choose another name for the account");
+            return Check::failed(NAME, "is another one", problem);
         }
         if !gateway.is_running() {
             return Check::skipped(NAME, "its gateway does not run");
@@ -199,20 +134,35 @@ impl Driver {
             Ok(credentials) => credentials,
             Err(error) => return Check::error(NAME, "cannot be created", &error),
         };
-        match self
-            .palette
-            .gateway(&gateway.metadata.uid)
-            .validate_account(&credentials)
-            .await
-        {
-            Ok(()) => Check::new(
-                NAME,
-                format!("{} will be created; the gateway reaches MAAS", wanted.name),
-                self.namesake(&wanted.name).await.into_iter().collect(),
-            ),
-            Err(error) => Check::error(NAME, "the gateway does not reach MAAS", &error),
+        let gateway = self.palette.gateway(&gateway.metadata.uid);
+        if let Err(error) = gateway.validate_account(&credentials).await {
+            return Check::error(NAME, "the gateway does not reach MAAS", &error);
         }
+        let summary = format!("{name} will be created; the gateway reaches MAAS");
+        Check::new(NAME, summary, Vec::from_iter(self.namesake(name).await))
     }
+}
+
+fn name(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
+    const NAME: CheckName = CheckName::Name;
+    let name = &document.name;
+    let taken = |message: String| Problem::new(Code::NameTaken, "/name", message);
+    let problem = match &facts.cluster {
+        Ok(None) if facts.gateway(name).is_none() => {
+            return Check::passed(NAME, format!("{name} is free"));
+        }
+        Ok(None) => taken(format!("there is a gateway named {name}"))
+            .hint("choose another name: clusters and gateways share one set"),
+        Ok(Some(cluster)) => {
+            let message = format!("a cluster named {name} exists in state {}", cluster.state);
+            let hint = "choose another name; `update` waits for the cluster that there is and makes it as described, `delete` removes it";
+            taken(message).hint(hint).arg("uid", cluster.uid.clone())
+        }
+        Err(error) => {
+            return Check::failed(NAME, "cannot be used", Problem::of_error(error).at("/name"));
+        }
+    };
+    Check::failed(NAME, "taken", problem)
 }
 
 fn gateway(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
@@ -224,64 +174,28 @@ fn gateway(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
         Ok(gateways) => gateways,
         Err(error) => return Check::error(NAME, "cannot be read", error),
     };
-    let path = "/cloud_account/gateway";
-    match facts.gateway(&account.gateway) {
-        None => {
-            let names: Vec<&str> = gateways
-                .iter()
-                .map(|gateway| gateway.metadata.name.as_str())
-                .collect();
-            let message = format!("there is no gateway named {}", account.gateway);
-            Check::failed(
-                NAME,
-                "not there",
-                Problem::new(Code::PcgMissing, path, message)
-                    .hint(known_names(&account.gateway, names)),
-            )
-        }
-        Some(gateway) if gateway.is_running() => {
-            let health = gateway
-                .status
-                .health
-                .as_ref()
-                .map(|health| health.state.as_str())
-                .unwrap_or_default();
-            let health = if health.is_empty() {
-                String::new()
-            } else {
-                format!(", {health}")
-            };
-            Check::new(
-                NAME,
-                format!("{} is {}{health}", account.gateway, gateway.status.state),
-                Vec::new(),
-            )
-        }
-        Some(gateway) => {
-            let status = &gateway.status;
-            let message = format!(
-                "the gateway {} does not run: state {}, {}, {}",
-                account.gateway,
-                status.state,
-                if status.is_active {
-                    "active"
-                } else {
-                    "not active"
-                },
-                if status.is_ready {
-                    "ready"
-                } else {
-                    "not ready"
-                },
-            );
-            let hint = "clusters can be created and deleted only while the gateway runs; look at its events in Palette";
-            Check::failed(
-                NAME,
-                "does not run",
-                Problem::new(Code::PcgUnhealthy, path, message).hint(hint),
-            )
-        }
+    let (path, name) = ("/cloud_account/gateway", &account.gateway);
+    let Some(gateway) = facts.gateway(name) else {
+        let hint = known_names(name, gateways.iter().map(|it| it.metadata.name.as_str()));
+        let message = format!("there is no gateway named {name}");
+        let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
+        return Check::failed(NAME, "not there", problem);
+    };
+    let (status, state) = (&gateway.status, &gateway.status.state);
+    if gateway.is_running() {
+        let summary = match status.health.as_ref().map_or("", |health| &health.state) {
+            "" => format!("{name} is {state}"),
+            health => format!("{name} is {state}, {health}"),
+        };
+        return Check::passed(NAME, summary);
     }
+    let not = |is_so: bool| if is_so { "" } else { "not " };
+    let (active, ready) = (not(status.is_active), not(status.is_ready));
+    let message =
+        format!("the gateway {name} does not run: state {state}, {active}active, {ready}ready");
+    let hint = "clusters can be created and deleted only while the gateway runs; look at its events in Palette";
+    let problem = Problem::new(Code::PcgUnhealthy, path, message).hint(hint);
+    Check::failed(NAME, "does not run", problem)
 }
 
 fn profile(document: &ClusterDocument, facts: &PaletteFacts, variables: Vec<Problem>) -> Check {
@@ -353,16 +267,10 @@ pub(crate) fn profile_misfits(
     let mut problems = Vec::new();
     for (index, over) in overrides.enumerate() {
         if !packs.iter().any(|pack| pack.name == over.name) {
-            let names: Vec<&str> = packs.iter().map(|pack| pack.name.as_str()).collect();
+            let hint = known_names(&over.name, packs.iter().map(|pack| pack.name.as_str()));
             let message = format!("the profile has no pack named {}", over.name);
-            problems.push(
-                Problem::new(
-                    Code::NotFound,
-                    format!("/cluster_profile/packs/{index}/name"),
-                    message,
-                )
-                .hint(known_names(&over.name, names)),
-            );
+            let place = format!("/cluster_profile/packs/{index}/name");
+            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
     }
     let kubernetes = packs
@@ -440,7 +348,7 @@ fn backups(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
     match &facts.locations {
         Err(error) => Check::error(NAME, "cannot be read", error),
         Ok(_) if facts.location(&policy.location).is_some() => {
-            Check::new(NAME, format!("to {}", policy.location), Vec::new())
+            Check::passed(NAME, format!("to {}", policy.location))
         }
         Ok(locations) => {
             let problem = missing_location(policy, locations);
@@ -449,7 +357,6 @@ fn backups(document: &ClusterDocument, facts: &PaletteFacts) -> Check {
     }
 }
 
-/// The document's backups have nowhere to go.
 /// What to say of a profile that is not there.
 pub(crate) fn missing_profile(wanted: &ProfileDocument, found: &ProfileFound) -> Problem {
     let called = wanted.name.as_ref().or(wanted.uid.as_ref());
@@ -477,6 +384,7 @@ pub(crate) fn missing_profile(wanted: &ProfileDocument, found: &ProfileFound) ->
     Problem::new(Code::NotFound, path, message).hint(known_names(&wrong, known))
 }
 
+/// The document's backups have nowhere to go.
 pub(crate) fn missing_location(policy: &BackupPolicy, known: &[BackupLocation]) -> Problem {
     let message = format!("there is no backup location named {}", policy.location);
     let known = known.iter().map(|location| location.name.as_str());

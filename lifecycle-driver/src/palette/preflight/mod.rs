@@ -58,10 +58,7 @@ impl Driver {
     ) -> Preflight {
         let mut checks = vec![of_document(document)];
         match maas {
-            Ok(facts) => {
-                let summary = facts.accepted();
-                checks.push(Check::new(CheckName::MaasKey, summary, Vec::new()));
-            }
+            Ok(facts) => checks.push(Check::passed(CheckName::MaasKey, facts.accepted())),
             Err(error) => {
                 checks.extend(no_entry(CheckName::MaasServer, CheckName::MaasKey, error));
             }
@@ -89,38 +86,22 @@ impl Driver {
             }
         }
         if let Ok(facts) = maas {
-            checks.push(maas::domain(document, facts));
-            checks.push(maas::image(document, facts));
-            checks.push(maas::placement(document, facts));
+            checks.extend(maas::names(document, facts));
             let mut machines = maas::machines(document, facts, &self.policy, self.now_ms());
             let known = facts.machines.as_deref().unwrap_or_default();
             let taken = self.may_be_taken(document, known);
             machines.problems.extend(taken);
-            let Check {
-                name,
-                summary,
-                problems,
-                ..
-            } = machines;
-            checks.push(Check::new(name, summary, problems));
+            checks.push(Check::new(
+                machines.name,
+                machines.summary,
+                machines.problems,
+            ));
         } else {
-            let because = "MAAS could not be asked";
-            checks.extend(
-                [
-                    CheckName::Domain,
-                    CheckName::Image,
-                    CheckName::Placement,
-                    CheckName::Machines,
-                ]
-                .map(|name| Check::skipped(name, because)),
-            );
+            checks.extend(maas::unasked());
         }
         let (check, addresses) = maas::network(document, maas.as_ref().ok(), &self.policy);
         checks.push(check);
-        for problem in checks.iter_mut().flat_map(|check| &mut check.problems) {
-            *problem = problem.clone().located(positions);
-        }
-        Preflight::of(checks, addresses)
+        Preflight::of(checks, addresses).located(positions)
     }
 }
 
