@@ -6,6 +6,7 @@ use call_definitions::plain;
 use lifecycle_core::{MachineStatus, Millis, Plan, Verb, cluster_pool_key};
 
 use crate::difference::{Difference, Figure};
+use crate::facts::maas::is_free;
 use crate::look::{Look, count};
 
 /// The figures of an operation: those that a plan promises and that can be seen from outside.
@@ -19,6 +20,17 @@ pub struct Figures {
     pub min_available: BTreeMap<String, u32>,
     /// New nodes, by `"cluster/pool"`.
     pub new_nodes: BTreeMap<String, u32>,
+}
+
+impl Figures {
+    /// A figure that each pool has.
+    fn by_pool(&self, figure: Figure) -> &BTreeMap<String, u32> {
+        match figure {
+            Figure::PeakMachines => &self.peak_machines,
+            Figure::MinAvailable => &self.min_available,
+            _ => &self.new_nodes,
+        }
+    }
 }
 
 /// A plan's figures beside those that were seen.
@@ -53,12 +65,9 @@ impl Recorder {
     }
 
     pub(crate) fn record(&mut self, look: &Look) {
-        let pools: BTreeSet<&str> = look
-            .nodes
-            .iter()
-            .map(|node| node.pool.as_str())
-            .chain(look.machines.iter().map(|machine| machine.pool.as_str()))
-            .collect();
+        let of_nodes = look.nodes.iter().map(|node| node.pool.as_str());
+        let of_machines = look.machines.iter().map(|machine| machine.pool.as_str());
+        let pools: BTreeSet<&str> = of_nodes.chain(of_machines).collect();
         let figures = &mut self.figures;
         for pool in pools {
             let key = cluster_pool_key(&self.cluster, pool);
@@ -92,36 +101,20 @@ impl Recorder {
         let planned = planned(plan);
         let observed = self.figures.clone();
         let mut differences = Vec::new();
-        let mut each =
-            |figure, planned: &BTreeMap<String, u32>, observed: &BTreeMap<String, u32>| {
-                let subjects: BTreeSet<&String> = planned.keys().chain(observed.keys()).collect();
-                for subject in subjects {
-                    let of = |map: &BTreeMap<String, u32>| map.get(subject).copied();
-                    // A pool that the plan does not touch has no figures in it.
-                    let (Some(p), o) = (of(planned), of(observed).unwrap_or(0)) else {
-                        continue;
-                    };
-                    if p != o {
-                        differences.push(Difference {
-                            figure,
-                            subject: subject.clone(),
-                            planned: p,
-                            observed: o,
-                        });
-                    }
+        for figure in [Figure::PeakMachines, Figure::MinAvailable, Figure::NewNodes] {
+            // A pool that the plan does not touch has no figures in it.
+            for (subject, &planned) in planned.by_pool(figure) {
+                let observed = observed.by_pool(figure).get(subject).copied().unwrap_or(0);
+                if planned != observed {
+                    differences.push(Difference {
+                        figure,
+                        subject: subject.clone(),
+                        planned,
+                        observed,
+                    });
                 }
-            };
-        each(
-            Figure::PeakMachines,
-            &planned.peak_machines,
-            &observed.peak_machines,
-        );
-        each(
-            Figure::MinAvailable,
-            &planned.min_available,
-            &observed.min_available,
-        );
-        each(Figure::NewNodes, &planned.new_nodes, &observed.new_nodes);
+            }
+        }
         if observed.duration_s > plan.duration_p90_s
             || observed.duration_s < plan.duration_p50_s / 2
         {
@@ -142,7 +135,7 @@ impl Recorder {
 
 /// A machine is held until MAAS can give it to somebody else.
 fn is_held(status: MachineStatus) -> bool {
-    !matches!(status, MachineStatus::Ready | MachineStatus::New) && !status.is_gone()
+    !is_free(status) && !status.is_gone()
 }
 
 fn planned(plan: &Plan) -> Figures {

@@ -198,8 +198,7 @@ pub(crate) fn machines_left(
     look: &Look,
     resource_of: impl Fn(&MachineSeen) -> Resource,
 ) -> Vec<Leftover> {
-    let machines = look.machines.iter();
-    let machines = machines.filter(|machine| !machine.back && !comes_back(machine));
+    let machines = look.held().filter(|machine| !comes_back(machine));
     let left = machines.map(|machine| Leftover {
         resource: resource_of(machine),
         detail: format!("MAAS calls it {}", machine.label),

@@ -356,6 +356,11 @@ impl Reporter {
         self.tell(EventKind::Created { resource });
     }
 
+    /// Reports that it was there already, and is used.
+    pub(crate) fn reused(&self, resource: Resource) {
+        self.tell(EventKind::Reused { resource });
+    }
+
     /// Notes that it does not exist (any more).
     pub(crate) fn removed(&self, resource: &Resource) {
         self.not_created(resource);

@@ -1,11 +1,12 @@
 //! A plan's steps in words that people use.
 
-use call_definitions::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Plan, Verb};
 use maas_client::{Client, MachineFilter};
 use sdk_transport::Error;
+
+use crate::facts::maas::machines_by;
 
 /// What only the planner needs to know of.
 const BOOKKEEPING: [&str; 4] = [
@@ -14,16 +15,6 @@ const BOOKKEEPING: [&str; 4] = [
     "attach_endpoint",
     "detach_endpoint",
 ];
-
-/// So many ids and names of nodes fit into a request.
-const IDS: usize = 100;
-
-#[derive(Deserialize)]
-struct Brief {
-    system_id: String,
-    #[serde(default)]
-    hostname: String,
-}
 
 /// The same plan for people: each action is a sentence with the host names that they know, and bookkeeping is left out.
 ///
@@ -38,14 +29,9 @@ pub(crate) async fn named(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
         ids.extend(actions.filter_map(|action| action.id.split('/').nth(2)));
     }
     let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
-    let mut hostnames = BTreeMap::new();
-    for ids in ids.chunks(IDS) {
-        let filter = MachineFilter::new().system_id(ids.to_vec());
-        let machines = maas.machines().list_as::<Brief>(&filter).await?;
-        let machines = machines.complete()?.into_iter();
-        hostnames.extend(machines.map(|machine| (machine.system_id, machine.hostname)));
-    }
-    Ok(in_words(plan, &hostnames))
+    let machines = machines_by(MachineFilter::system_id, &ids, maas).await?;
+    let hostnames = machines.into_iter().map(|it| (it.system_id, it.hostname));
+    Ok(in_words(plan, &hostnames.collect()))
 }
 
 /// `hostnames` are known by system ids, and by the names of nodes that are there.

@@ -46,10 +46,7 @@ pub(crate) fn blockers_in(written: Written<'_>, plan: &Plan) -> Vec<Problem> {
         if let Some(place) = places.get(&problem.path) {
             problem.path.clone_from(place);
         }
-        match written.positions {
-            Some(positions) => problem.located(positions),
-            None => problem,
-        }
+        written.locate(problem)
     });
     blockers.collect()
 }

@@ -3,6 +3,8 @@
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 
+use crate::problem::Problem;
+
 /// A document, and where its fields stand if it was text: pass `&document`, or `(&document, &positions)` so that findings have a line.
 #[derive(Clone, Copy, Debug)]
 pub struct Written<'a> {
@@ -35,6 +37,14 @@ impl<'a> Written<'a> {
 
     pub(crate) fn name(&self) -> &'a str {
         &self.document.name
+    }
+
+    /// The problem with its line, if the document was text.
+    pub(crate) fn locate(&self, problem: Problem) -> Problem {
+        match self.positions {
+            Some(positions) => problem.located(positions),
+            None => problem,
+        }
     }
 
     /// The same for an operation, which outlives it.

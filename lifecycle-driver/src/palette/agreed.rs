@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use lifecycle_core::spec::{ClusterDocument, fingerprint};
+use lifecycle_core::spec::ClusterDocument;
 
 use super::Driver;
-use super::clusters::Present;
 use super::planned_update::PlannedUpdate;
 use crate::agreement::{Agreement, Place, PoolNow, Purpose, address};
 use crate::look::Look;
@@ -34,26 +33,18 @@ impl Driver {
         }
     }
 
-    fn to_apply(&self, document: &ClusterDocument) -> Agreement {
-        // It says what may be done, not what is wanted.
-        let mut wanted = document.clone();
-        wanted.max_lost = None;
-        let document = fingerprint(&wanted);
-        Agreement::new(Purpose::Apply, &wanted.name, self.place(), document)
-    }
-
     /// The same driver for the cluster of a gateway, whose document somebody has agreed to.
     pub(crate) fn agreed_about(&self, cluster: &ClusterDocument) -> Self {
         let mut driver = self.clone();
         let agreed = driver.bounds.agreed.as_deref().cloned();
-        let about = self.to_apply(cluster).document;
+        let about = Agreement::to_apply(cluster, self.place()).document;
         driver.bounds.agreed = agreed.map(|agreed| Arc::new(agreed.about(about)));
         driver
     }
 
     /// What the creation of a cluster takes.
     pub(crate) fn needed_for_new(&self, document: &ClusterDocument) -> Agreement {
-        let mut needed = self.to_apply(document);
+        let mut needed = Agreement::to_apply(document, self.place());
         for pool in document.plan().pools() {
             needed.with_pool(&pool.id, [].into_iter(), |_| false, pool.size);
         }
@@ -66,15 +57,14 @@ impl Driver {
         document: &ClusterDocument,
         update: &PlannedUpdate,
     ) -> Agreement {
-        let mut needed = self.to_apply(document);
+        let mut needed = Agreement::to_apply(document, self.place());
         needed.uid = Some(update.uid().to_owned());
-        let removed = update.changes.removed().into_iter();
-        let mut pools: Vec<(String, u32)> = removed.map(|pool| (pool, 0)).collect();
-        let wanted = update.target.pools();
-        pools.extend(wanted.map(|pool| (pool.id.clone(), pool.size)));
-        for (pool, size) in pools {
-            let goes = |_: &_| update.changes.replaces(&pool);
-            needed.with_pool(&pool, update.look.pool(&pool), goes, size);
+        for pool in update.changes.removed() {
+            needed.lose(update.look.pool(&pool));
+        }
+        for pool in update.target.pools() {
+            let goes = |_: &_| update.changes.replaces(&pool.id);
+            needed.with_pool(&pool.id, update.look.pool(&pool.id), goes, pool.size);
         }
         needed.sealed()
     }
@@ -92,19 +82,15 @@ impl Driver {
         &self,
         name: &str,
         uid: &str,
-        present: Option<&Present>,
+
         look: &Look,
         account: Option<&Resource>,
     ) -> Agreement {
-        let mut needed = Agreement::new(Purpose::Delete, name, self.place(), String::new());
-        needed.uid = Some(uid.to_owned());
-        needed.lost = vec![Lost::new(ResourceKind::Cluster, name, uid)];
+        let mut needed = Agreement::to_delete(ResourceKind::Cluster, name, uid, self.place());
         let account = account.and_then(|account| Some((account, account.uid.as_ref()?)));
         let account = account.map(|(it, uid)| Lost::new(it.kind, &it.name, uid));
         needed.lost.extend(account);
-        for pool in present.map(Present::pool_names).unwrap_or_default() {
-            needed.with_pool(&pool, look.pool(&pool), |_| true, 0);
-        }
+        needed.lose(&look.nodes);
         needed.sealed()
     }
 }

@@ -74,18 +74,11 @@ impl Driver {
             if gateway::is_gateway(written.document) {
                 gateway::place(&mut problem);
             }
-            match written.positions {
-                Some(positions) => problem.located(positions),
-                None => problem,
-            }
+            written.locate(problem)
         };
-        let (errors, mut warnings): (Vec<Problem>, Vec<Problem>) = planned_update
-            .changes
-            .problems
-            .iter()
-            .cloned()
-            .map(located)
-            .partition(Problem::is_error);
+        let problems = planned_update.changes.problems.iter().cloned();
+        let (errors, mut warnings): (Vec<Problem>, Vec<Problem>) =
+            problems.map(located).partition(Problem::is_error);
         if !errors.is_empty() {
             return Err(refused_all(&errors));
         }

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use lifecycle_core::Version;
 use palette_client::{
     ApplyAction, ApplyStatus, Cluster, ClusterConfig, ClusterProfileTemplate, ClusterState,
-    MaasConfig, NodePool, PackLayer,
+    ClusterSummary, MaasConfig, NodePool, Pack, ProfileType,
 };
 use sdk_transport::{Error, ErrorKind};
 
+use super::part::pack::kubernetes_version;
 use crate::Driver;
 use crate::look::{ConditionSeen, Look};
 
@@ -22,16 +23,23 @@ pub(crate) struct ClusterFound {
     pub(crate) state: String,
 }
 
+impl From<ClusterSummary> for ClusterFound {
+    fn from(cluster: ClusterSummary) -> Self {
+        let state = state_text(cluster.status.state.as_ref());
+        Self {
+            uid: cluster.metadata.uid,
+            state: state.unwrap_or_else(|| "unknown".to_owned()),
+        }
+    }
+}
+
 /// The cluster of this name that is not deleted.
 pub(crate) async fn find(
     palette: &palette_client::Client,
     name: &str,
 ) -> Result<Option<ClusterFound>, Error> {
     let found = if_any(palette.clusters().find(name).await)?;
-    Ok(found.map(|found| ClusterFound {
-        uid: found.metadata.uid,
-        state: state_text(found.status.state.as_ref()).unwrap_or_else(|| "unknown".to_owned()),
-    }))
+    Ok(found.map(ClusterFound::from))
 }
 
 /// What a search by name found, or nothing if it came to its end without.
@@ -96,35 +104,22 @@ impl Driver {
         let config = self.palette.cloud_config(&config_uid).get().await?;
         let account = config.spec.cloud_account_ref.unwrap_or_default();
         let metadata = cluster.metadata;
-        let apply_status = cluster.status.as_ref().and_then(|it| it.spc_apply.as_ref());
+        let status = cluster.status.unwrap_or_default();
+        let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
+        let description = metadata.annotations.get("description");
         Ok(Present {
-            has_profile_for_later: apply_status.is_some_and(is_for_later),
+            has_profile_for_later: status.spc_apply.as_ref().is_some_and(is_for_later),
             config_uid,
             account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
             account_name: account.name,
-            api_hosts: cluster
-                .status
-                .map(|status| status.api_endpoints)
-                .unwrap_or_default()
-                .into_iter()
-                .map(|endpoint| endpoint.host)
-                .collect(),
+            api_hosts: status.api_endpoints.into_iter().map(|it| it.host).collect(),
             gateway_uid: metadata.gateway_uid().map(str::to_owned),
-            description: metadata
-                .annotations
-                .get("description")
-                .cloned()
-                .unwrap_or_default(),
+            description: description.cloned().unwrap_or_default(),
             approved: metadata.annotations.get(APPROVED).cloned(),
             uid: metadata.uid,
             name: metadata.name,
             labels: metadata.labels,
-            is_paused: cluster
-                .spec
-                .cluster_config
-                .lifecycle
-                .as_ref()
-                .is_some_and(|lifecycle| lifecycle.is_paused),
+            is_paused: lifecycle.is_some_and(|lifecycle| lifecycle.is_paused),
             settings: cluster.spec.cluster_config,
             profiles: cluster.spec.profiles,
             pools: config.spec.node_pools,
@@ -136,9 +131,18 @@ impl Driver {
 impl Present {
     /// The version of Kubernetes that the attached profiles bring.
     pub(crate) fn kubernetes_version(&self) -> Option<Version> {
-        let mut packs = self.profiles.iter().flat_map(|profile| &profile.packs);
-        let pack = packs.find(|pack| pack.layer == Some(PackLayer::Kubernetes))?;
-        pack.version.parse().ok().or_else(|| pack.tag.parse().ok())
+        kubernetes_version(self.packs())
+    }
+
+    /// The packs of all attached profiles.
+    pub(crate) fn packs(&self) -> impl Iterator<Item = &Pack> {
+        self.profiles.iter().flat_map(|profile| &profile.packs)
+    }
+
+    /// The profile with the operating system and Kubernetes.
+    pub(crate) fn infra_profile(&self) -> Option<&ClusterProfileTemplate> {
+        let mut profiles = self.profiles.iter();
+        profiles.find(|it| matches!(it.kind, Some(ProfileType::Cluster | ProfileType::Infra)))
     }
 
     pub(crate) fn pool_names(&self) -> Vec<String> {
@@ -202,18 +206,12 @@ pub(crate) fn look_at(cluster: &Cluster, at_ms: i64) -> Look {
 
 /// What Palette says is not done, as a reason.
 pub(crate) fn open_conditions(look: &Look) -> String {
-    let open: Vec<String> = look
-        .conditions
-        .iter()
-        .filter(|condition| condition.status != "True")
-        .map(|condition| {
-            if condition.message.is_empty() {
-                condition.name.clone()
-            } else {
-                format!("{}: {}", condition.name, condition.message)
-            }
-        })
-        .collect();
+    let open = look.conditions.iter().filter(|it| it.status != "True");
+    let open = open.map(|condition| match &*condition.message {
+        "" => condition.name.clone(),
+        message => format!("{}: {message}", condition.name),
+    });
+    let open: Vec<String> = open.collect();
     if open.is_empty() {
         "Palette gives no reason".to_owned()
     } else {

@@ -6,7 +6,7 @@ use call_definitions::plain;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
-use palette_client::CloudAccountOptions;
+use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions};
 use sdk_transport::{Error, ErrorKind};
 
 use super::checked_update::unblocked;
@@ -14,9 +14,7 @@ use super::{Driver, clusters, request};
 use crate::agreement::Permit;
 use crate::look::Look;
 use crate::operation::{Operation, Reporter};
-use crate::palette::facts::{PaletteFacts, ProfileFound, accounts};
-use crate::palette::pack_values::with_ranges;
-use crate::palette::request::Uids;
+use crate::palette::facts::{PaletteFacts, accounts};
 use crate::palette::rollout::UpdateRollout;
 use crate::problem::refused;
 use crate::until::repeat;
@@ -158,36 +156,22 @@ impl Driver {
             unblocked(&plan)?;
         }
         report.will_take(plan.duration_p50_s);
-        let mut uids = Uids {
-            account: self.account_for(document, &palette, report).await?,
-            profile: match &palette.profile {
-                Ok(ProfileFound::Profile(profile)) => Some(profile.metadata.uid.clone()),
-                _ => None,
-            },
-            backup_location: document
-                .features
-                .backup_policy
-                .as_ref()
-                .and_then(|policy| palette.location(&policy.location))
-                .cloned(),
-        };
-        let with_ranges = match &palette.profile {
-            Ok(ProfileFound::Profile(profile)) => Some(with_ranges(document, profile)),
-            _ => None,
-        };
-        let document = with_ranges.as_ref().unwrap_or(document);
-        let asked = self.ask_for_cluster(document, &uids, permit, report).await;
+        let account = self.account_for(document, &palette, report).await?;
+        let options = request::cluster(document, &account, &palette);
+        let name = &document.name;
+        let asked = self.ask_for_cluster(name, &options, permit, report).await;
         if !matches!(&asked, Err(error) if error.kind() == ErrorKind::NotFound) {
             return asked;
         }
         let accounts = accounts(&self.palette).await?;
-        if accounts.iter().any(|it| it.metadata.uid == uids.account) {
+        if accounts.iter().any(|it| it.metadata.uid == account) {
             return asked;
         }
         // It went with another cluster that used it.
         palette.accounts = Ok(accounts);
-        uids.account = self.account_for(document, &palette, report).await?;
-        self.ask_for_cluster(document, &uids, permit, report).await
+        let account = self.account_for(document, &palette, report).await?;
+        let options = request::cluster(document, &account, &palette);
+        self.ask_for_cluster(name, &options, permit, report).await
     }
 
     /// The uid of the document's account, which is created if there is none.
@@ -202,12 +186,13 @@ impl Driver {
             .cloud_account
             .as_ref()
             .ok_or_else(|| missing("cloud account"))?;
-        if let Some(account) = facts.account(&wanted.name) {
+        let reused = |account: &CloudAccount| {
             let uid = account.metadata.uid.clone();
-            report.tell(EventKind::Reused {
-                resource: Resource::cloud_account(&wanted.name, Some(uid.clone())),
-            });
-            return Ok(uid);
+            report.reused(Resource::cloud_account(&wanted.name, Some(uid.clone())));
+            Ok(uid)
+        };
+        if let Some(account) = facts.account(&wanted.name) {
+            return reused(account);
         }
         let gateway = facts
             .gateway(&wanted.gateway)
@@ -228,18 +213,12 @@ impl Driver {
             // Who creates another cluster at the same time was quicker.
             let accounts = accounts(&self.palette).await?;
             let same = accounts.into_iter().find(|account| {
-                account.metadata.name == wanted.name
-                    && self
-                        .account_mismatch(account, &gateway.metadata.uid)
-                        .is_none()
+                let mismatch = self.account_mismatch(account, &gateway.metadata.uid);
+                account.metadata.name == wanted.name && mismatch.is_none()
             });
             if let Some(account) = same {
                 report.not_created(&resource);
-                let uid = account.metadata.uid;
-                report.tell(EventKind::Reused {
-                    resource: Resource::cloud_account(&wanted.name, Some(uid.clone())),
-                });
-                return Ok(uid);
+                return reused(&account);
             }
         }
         let uid = self.created_or_found(outcome, &resource, report).await?;
@@ -249,25 +228,19 @@ impl Driver {
 
     async fn ask_for_cluster(
         &self,
-        document: &ClusterDocument,
-        uids: &Uids,
+        name: &str,
+        options: &ClusterOptions,
         permit: Permit,
         report: &Reporter,
     ) -> Result<String, Error> {
-        let options = request::cluster(document, uids);
-        let resource = Resource::cluster(&document.name, None);
-        report
-            .begin(format!("creating the cluster {}", document.name))
-            .await;
+        let (clusters, resource) = (self.palette.clusters(), Resource::cluster(name, None));
+        report.begin(format!("creating the cluster {name}")).await;
         report.asked(&resource);
-        let outcome = permit
-            .create_cluster(&self.palette.clusters(), &options)
-            .await;
+        let outcome = permit.create_cluster(&clusters, options).await;
         let uid = self.created_or_found(outcome, &resource, report).await?;
-        report.exists(Resource::cluster(&document.name, Some(uid.clone())));
+        report.exists(Resource::cluster(name, Some(uid.clone())));
         report.goes_on(format!(
-            "Palette goes on creating {}: `update` with the same document waits for it",
-            document.name
+            "Palette goes on creating {name}: `update` with the same document waits for it"
         ));
         Ok(uid)
     }

@@ -19,6 +19,7 @@ use crate::look::{Look, count};
 use crate::operation::{Operation, Reporter};
 use crate::problem::refused;
 use crate::taken_machines::TakenMachines;
+use crate::tolerated::tolerate;
 use crate::world::Parts;
 use crate::{Created, DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
 
@@ -57,12 +58,8 @@ impl Driver {
     /// [`Refused`](ErrorKind::Refused) before anything is sent: `E_FORBIDDEN_ROLE`, `E_FORCE_NOT_DELETING`, `E_FORCE_TOO_EARLY` with the
     /// remaining time, `E_DELETED`; and as [`Driver::delete`].
     pub fn force_delete(&self, name: &str, reason: &str) -> Operation<DeletedCluster> {
-        self.remove(
-            name,
-            Way::Force {
-                reason: reason.to_owned(),
-            },
-        )
+        let reason = reason.to_owned();
+        self.remove(name, Way::Force { reason })
     }
 
     /// Reads back which of these things exist, and under which uid; with them the machines that an existing cluster holds.
@@ -73,11 +70,7 @@ impl Driver {
     /// Those of the two clients.
     pub fn read_back<'a>(&'a self, created: &'a Created) -> BoxFuture<'a, Result<Created, Error>> {
         Box::pin(async move {
-            let mut clusters = created
-                .resources()
-                .iter()
-                .filter(|it| it.kind == ResourceKind::Cluster);
-            let driver = match clusters.next() {
+            let driver = match created.get(ResourceKind::Cluster) {
                 Some(cluster) => self.located(&cluster.name).await?.0,
                 None => self.for_new().await?,
             };
@@ -93,17 +86,12 @@ impl Driver {
                 };
                 match resource.kind {
                     ResourceKind::Cluster => {
-                        let pools = match driver.present(&uid).await {
-                            Ok(present) => present.pool_names(),
-                            Err(error) if error.kind() == ErrorKind::StateConflict => Vec::new(),
-                            Err(error) => return Err(error),
-                        };
-                        let mut watch = Watch::new(&driver, &resource.name, &uid, pools);
-                        for machine in watch.before().await?.machines {
+                        let (_, watch) = driver.before_removal(&resource.name, &uid).await?;
+                        for machine in &watch.last.machines {
                             if machine.back {
-                                back.insert(machine.system_id);
+                                back.insert(machine.system_id.clone());
                             } else {
-                                exists.put(watch.resource(&machine));
+                                exists.put(watch.resource(machine));
                             }
                         }
                     }
@@ -112,11 +100,7 @@ impl Driver {
                     {
                         continue;
                     }
-                    ResourceKind::CloudAccount
-                    | ResourceKind::Gateway
-                    | ResourceKind::DnsName
-                    | ResourceKind::Object
-                    | ResourceKind::Machine => {}
+                    _ => {}
                 }
                 exists.put(found);
             }
@@ -153,11 +137,8 @@ impl Driver {
                 }
                 found => found?,
             };
-            let present = driver.present_if_any(&found.uid).await?;
-            let present = present.as_ref();
-            let pools = present.map(Present::pool_names).unwrap_or_default();
-            let mut watch = Watch::new(&driver, name, &found.uid, pools);
-            let before = watch.before().await?;
+            let (present, watch) = driver.before_removal(name, &found.uid).await?;
+            let (present, before) = (present.as_ref(), watch.last);
             let account = present.and_then(|present| present.account_uid.as_deref());
             let account = driver.account_of(name, account).await?;
             let may_go = driver.may_remove(name, &Way::Delete, Role::Other, present, &before);
@@ -167,18 +148,22 @@ impl Driver {
             let outcomes = [may_go, is_left_alone, has_no_guests];
             let blockers = outcomes.into_iter().filter_map(Result::err);
             let blockers = blockers.map(|error| Problem::of_error(&error)).collect();
-            let account = account.as_ref();
-            let needed = driver.needed_to_delete(name, &found.uid, present, &before, account);
+            let needed = driver.needed_to_delete(name, &found.uid, &before, account.as_ref());
             Ok(DeletionPreview::new(needed, blockers))
         })
     }
 
-    /// What Palette has of a cluster, unless that is not known yet, or no longer.
-    async fn present_if_any(&self, uid: &str) -> Result<Option<Present>, Error> {
-        match self.present(uid).await {
-            Err(error) if error.kind() == ErrorKind::StateConflict => Ok(None),
-            present => present.map(Some),
-        }
+    /// What Palette has of a cluster, unless that is not known yet, or no longer; and a watch that has taken its first snapshot.
+    async fn before_removal(
+        &self,
+        name: &str,
+        uid: &str,
+    ) -> Result<(Option<Present>, Watch<'_>), Error> {
+        let present = tolerate(&[ErrorKind::StateConflict], self.present(uid).await)?;
+        let pools = present.as_ref().map(Present::pool_names);
+        let mut watch = Watch::new(self, name, uid, pools.unwrap_or_default());
+        watch.before().await?;
+        Ok((present, watch))
     }
 
     fn remove(&self, name: &str, way: Way) -> Operation<DeletedCluster> {
@@ -227,13 +212,8 @@ impl Driver {
         way: Way,
         report: &Reporter,
     ) -> Result<DeletedCluster, Error> {
-        let present = self.present_if_any(&found.uid).await?;
-        let pools = present
-            .as_ref()
-            .map(Present::pool_names)
-            .unwrap_or_default();
-        let mut watch = Watch::new(self, name, &found.uid, pools);
-        let before = watch.before().await?;
+        let (present, mut watch) = self.before_removal(name, &found.uid).await?;
+        let before = watch.last.clone();
         let role = match way {
             Way::Force { .. } => self.role().await?,
             Way::Delete | Way::Abort => Role::Other,
@@ -255,8 +235,7 @@ impl Driver {
         if let Some(account) = &account {
             report.ledger(|created| created.put(account.clone()));
         }
-        let (uid, present_now) = (&found.uid, present.as_ref());
-        let needed = self.needed_to_delete(name, uid, present_now, &before, account.as_ref());
+        let needed = self.needed_to_delete(name, &found.uid, &before, account.as_ref());
         self.bounds.check(&needed, needed.machines_lost(), None)?;
         let permit = self.bounds.permit(&needed, None)?;
         let doing = match &way {
@@ -281,9 +260,13 @@ impl Driver {
         let deletion = Deletion::new(&mut cluster, is_forced);
         let look = deletion.finish(&self.clock, &self.watch, report).await?;
         report.removed(&Resource::cluster(name, Some(found.uid.clone())));
-        let leftovers = self
-            .tidy(name, account.as_ref(), &watch, &look, permit, report)
-            .await?;
+        let mut leftovers = Vec::new();
+        if let Some(account) = &account {
+            leftovers.extend(self.remove_account(account, permit, report).await?);
+        }
+        report.step("looking for anything that is left over");
+        leftovers.extend(self.cluster_left(name).await?);
+        leftovers.extend(machines_left(&look, |machine| watch.resource(machine)));
         let hosts = present.map(|present| present.api_hosts).unwrap_or_default();
         Ok(DeletedCluster {
             name: name.to_owned(),
@@ -301,8 +284,7 @@ impl Driver {
         if look.deletion_started_ms.is_some() || look.abort_started_ms.is_some() {
             return Ok(());
         }
-        let held = look.machines.iter().filter(|machine| !machine.back);
-        let held = held.map(|machine| &*machine.system_id).collect();
+        let held = look.held().map(|machine| &*machine.system_id).collect();
         check_guests(&self.maas, &held, then).await
     }
 
@@ -339,9 +321,7 @@ impl Driver {
         let world = self.world(Parts {
             spec: Some(&spec),
             look: Some(look),
-            machines: None,
-            subnets: Vec::new(),
-            gateways: &[],
+            ..Parts::default()
         });
         let id = name.to_owned();
         let request = match way {
@@ -350,11 +330,8 @@ impl Driver {
             Way::Force { reason } => Request::force_delete(id, role, reason),
         };
         if matches!(way, Way::Force { .. }) && look.is("Deleted") {
-            let code = Code::Deleted.as_str();
-            return Err(Error::refused(
-                code,
-                format!("{name} is deleted: there is nothing to force"),
-            ));
+            let message = format!("{name} is deleted: there is nothing to force");
+            return Err(Error::refused(Code::Deleted.as_str(), message));
         }
         admit(&request, &world).map_err(refused).map(drop)
     }
@@ -384,7 +361,7 @@ impl Driver {
             return None;
         }
         let release = &self.policy.timings.release;
-        let machines = count(look.machines.iter().filter(|machine| !machine.back));
+        let machines = count(look.held());
         // Palette releases the workers together, then the control plane. Of several machines the slowest counts.
         Some(match machines {
             0..=2 => machines * release.p50_s,
@@ -422,10 +399,8 @@ impl Driver {
             .begin(format!("deleting the cloud account {}", account.name))
             .await;
         let uid = account.uid.as_deref().unwrap_or_default();
-        match permit
-            .delete_account(&self.palette.cloud_account(uid))
-            .await
-        {
+        let handle = self.palette.cloud_account(uid);
+        match permit.delete_account(&handle).await {
             Ok(()) => report.removed(account),
             // Somebody else deletes the same cluster.
             Err(error) if clusters::is_gone(&error) => report.not_created(account),
@@ -446,32 +421,14 @@ impl Driver {
         Ok(None)
     }
 
-    /// Removes the account that was made for this cluster, and looks what is left over.
-    async fn tidy(
-        &self,
-        name: &str,
-        account: Option<&Resource>,
-        watch: &Watch<'_>,
-        look: &Look,
-        permit: Permit,
-        report: &Reporter,
-    ) -> Result<Vec<Leftover>, Error> {
-        let mut leftovers = Vec::new();
-        if let Some(account) = account {
-            leftovers.extend(self.remove_account(account, permit, report).await?);
-        }
-        report.step("looking for anything that is left over");
-        if let Some(found) = clusters::find(&self.palette, name)
-            .await?
-            .filter(|found| found.state != "Deleted")
-        {
-            leftovers.push(Leftover {
-                resource: Resource::cluster(name, Some(found.uid)),
-                detail: format!("it is still there, in state {}", found.state),
-            });
-        }
-        leftovers.extend(machines_left(look, |machine| watch.resource(machine)));
-        Ok(leftovers)
+    /// The cluster of this name as left over, if Palette still has one.
+    async fn cluster_left(&self, name: &str) -> Result<Option<Leftover>, Error> {
+        let found = clusters::find(&self.palette, name).await?;
+        let left = found.filter(|found| found.state != "Deleted");
+        Ok(left.map(|found| Leftover {
+            resource: Resource::cluster(name, Some(found.uid)),
+            detail: format!("it is still there, in state {}", found.state),
+        }))
     }
 }
 

@@ -5,10 +5,11 @@ use lifecycle_core::spec::ClusterProfile as ProfileDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ClusterDocument, PackOverride, pack_values};
 use lifecycle_core::{ManagedBy, Strategy};
-use palette_client::{ClusterProfile, ClusterProfileTemplate, Kubeconfig, NodePool, ProfileType};
+use palette_client::{ClusterProfile, ClusterProfileTemplate, Kubeconfig, NodePool};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
+use super::facts::gateways;
 use crate::document::cluster_of;
 use crate::look::Look;
 use crate::palette::clusters::Present;
@@ -35,14 +36,12 @@ impl Driver {
             let (present, details, gateways) = tokio::try_join!(
                 driver.present(&uid),
                 Details::read(&driver.palette, &uid),
-                async { driver.palette.gateways().list().await?.complete() },
+                gateways(&driver.palette),
             )?;
             if let Some(problem) = details.unread.first() {
                 return Err(unread(problem));
             }
-            let look = Watch::new(&driver, name, &uid, present.pool_names())
-                .before()
-                .await?;
+            let look = Watch::of(&driver, name, &present).before().await?;
             let attached = present.infra_profile();
             let sources = Sources {
                 present: &present,
@@ -80,8 +79,7 @@ impl Driver {
             let present = driver.present(&found.uid).await?;
             document.kubernetes_version = present.kubernetes_version();
             let look = self.status(name).await?;
-            let mut machines = look.machines.iter();
-            if let Some(deployed) = machines.find(|machine| !machine.back) {
+            if let Some(deployed) = look.held().next() {
                 let machine = self.maas.machine(&deployed.system_id).get().await?;
                 document.image = Some(match machine.distro_series {
                     series if series.contains('/') => series,
@@ -99,9 +97,8 @@ impl Driver {
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
         Box::pin(async move {
             let (driver, found) = self.cluster_named(name).await?;
-            let pools = driver.present(&found.uid).await?.pool_names();
-            let mut watch = Watch::new(&driver, name, &found.uid, pools);
-            watch.before().await
+            let present = driver.present(&found.uid).await?;
+            Watch::of(&driver, name, &present).before().await
         })
     }
 
@@ -154,18 +151,6 @@ impl Driver {
             .map(|variable| (variable.name.clone(), variable.value.clone()))
             .collect();
         Ok(wanted)
-    }
-}
-
-impl Present {
-    /// The profile with the operating system and Kubernetes.
-    fn infra_profile(&self) -> Option<&ClusterProfileTemplate> {
-        self.profiles.iter().find(|profile| {
-            matches!(
-                profile.kind,
-                Some(ProfileType::Cluster | ProfileType::Infra)
-            )
-        })
     }
 }
 

@@ -12,8 +12,10 @@ use super::gateway::is_gateway;
 use super::part::call::Call;
 use super::part::compared::Compared;
 use super::part::metadata::not_for_palette;
+use super::part::pack::kubernetes_version;
 use super::part::sources::Sources;
 use super::part::{features, is_of_gateways, pools, profile};
+use super::preflight::packs;
 use crate::differing::differing;
 use crate::{Change, Edit, Problem};
 
@@ -97,7 +99,7 @@ impl Changes {
         let running = self
             .approved_version
             .or_else(|| present.kubernetes_version());
-        let wanted = profile.and_then(profile::kubernetes_version);
+        let wanted = profile.map(packs).and_then(kubernetes_version);
         let (Some(running), Some(wanted)) = (running, wanted) else {
             return;
         };

@@ -55,8 +55,7 @@ impl Driver {
     /// The same for a gateway that sees MAAS at the address that this driver uses.
     #[must_use]
     pub fn account_api_key(self, api_key: impl Into<Secret>) -> Self {
-        let base = self.maas.base_url().as_str().trim_end_matches('/');
-        let endpoint = base.trim_end_matches("/api/2.0").to_owned();
+        let endpoint = self.maas_address();
         self.account_credentials(endpoint, api_key)
     }
 
@@ -78,6 +77,12 @@ impl Driver {
 
     pub(crate) fn now_ms(&self) -> Millis {
         self.clock.now().as_millisecond()
+    }
+
+    /// MAAS's own address as this driver knows it.
+    pub(crate) fn maas_address(&self) -> String {
+        let base = self.maas.base_url().as_str().trim_end_matches('/');
+        base.trim_end_matches("/api/2.0").to_owned()
     }
 
     pub(crate) fn maas_credentials(&self) -> Result<MaasCredentials, Error> {

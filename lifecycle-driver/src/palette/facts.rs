@@ -9,9 +9,10 @@ use palette_client::{
     CloudAccount, CloudAccountFilter, ClusterProfile, ClusterProfileFilter, ClusterProfileSummary,
     Gateway, User,
 };
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 
 use crate::palette::clusters::{self, ClusterFound};
+use crate::tolerated::if_found;
 
 /// What Palette holds of the things that a document names, as far as it could be read.
 #[derive(Debug)]
@@ -83,27 +84,18 @@ impl PaletteFacts {
     }
 
     pub(crate) fn gateway(&self, name: &str) -> Option<&Gateway> {
-        self.gateways
-            .as_ref()
-            .ok()?
-            .iter()
-            .find(|gateway| gateway.metadata.name == name)
+        let mut gateways = self.gateways.iter().flatten();
+        gateways.find(|gateway| gateway.metadata.name == name)
     }
 
     pub(crate) fn location(&self, name: &str) -> Option<&BackupLocation> {
-        self.locations
-            .as_ref()
-            .ok()?
-            .iter()
-            .find(|location| location.name == name)
+        let mut locations = self.locations.iter().flatten();
+        locations.find(|location| location.name == name)
     }
 
     pub(crate) fn account(&self, name: &str) -> Option<&CloudAccount> {
-        self.accounts
-            .as_ref()
-            .ok()?
-            .iter()
-            .find(|account| account.metadata.name == name)
+        let mut accounts = self.accounts.iter().flatten();
+        accounts.find(|account| account.metadata.name == name)
     }
 }
 
@@ -119,7 +111,7 @@ async fn cluster(
     Ok(found)
 }
 
-async fn gateways(palette: &palette_client::Client) -> Result<Vec<Gateway>, Error> {
+pub(crate) async fn gateways(palette: &palette_client::Client) -> Result<Vec<Gateway>, Error> {
     palette.gateways().list().await?.complete()
 }
 
@@ -165,13 +157,8 @@ pub(crate) async fn profile(
     };
     let got = |profile| ProfileFound::Profile(Box::new(profile));
     if let Some(uid) = &wanted.uid {
-        return match palette.cluster_profile(uid).get().await {
-            Ok(profile) => Ok(got(profile)),
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                Ok(ProfileFound::NoName(Vec::new()))
-            }
-            Err(error) => Err(error),
-        };
+        let found = if_found(palette.cluster_profile(uid).get().await)?;
+        return Ok(found.map_or(ProfileFound::NoName(Vec::new()), got));
     }
     let name = wanted.name.as_deref().unwrap_or_default();
     let all = palette
@@ -192,45 +179,27 @@ fn pick(
     name: &str,
     version: Option<&str>,
 ) -> Result<String, ProfileFound> {
-    let mut named = all
-        .iter()
-        .filter(|profile| profile.metadata.name == name)
-        .peekable();
-    if named.peek().is_none() {
-        return Err(ProfileFound::NoName(
-            all.iter()
-                .map(|profile| profile.metadata.name.clone())
-                .collect(),
-        ));
+    if all.iter().all(|profile| profile.metadata.name != name) {
+        let names = all.iter().map(|profile| profile.metadata.name.clone());
+        return Err(ProfileFound::NoName(names.collect()));
     }
     // A list shows one version of a profile and names the others.
-    let mut versions: Vec<(&str, &str)> = named
-        .flat_map(|profile| {
-            let own = (profile.spec.version.as_str(), profile.metadata.uid.as_str());
-            let others = profile
-                .spec
-                .versions
-                .iter()
-                .map(|v| (v.version.as_str(), v.uid.as_str()));
-            std::iter::once(own).chain(others)
-        })
-        .filter(|(_, uid)| !uid.is_empty())
-        .collect();
+    let mut versions: Vec<(&str, &str)> = Vec::new();
+    for profile in all.iter().filter(|profile| profile.metadata.name == name) {
+        versions.push((&profile.spec.version, &profile.metadata.uid));
+        let others = profile.spec.versions.iter();
+        versions.extend(others.map(|other| (other.version.as_str(), other.uid.as_str())));
+    }
+    versions.retain(|(_, uid)| !uid.is_empty());
     versions.sort_by_key(|(version, _)| Reverse(version_key(version)));
     versions.dedup_by_key(|(version, _)| *version);
     let found = match version {
         Some(version) => versions.iter().find(|(other, _)| *other == version),
         None => versions.first(),
     };
-    match found {
-        Some((_, uid)) => Ok((*uid).to_owned()),
-        None => Err(ProfileFound::NoVersion(
-            versions
-                .into_iter()
-                .map(|(version, _)| version.to_owned())
-                .collect(),
-        )),
-    }
+    let known = || versions.iter().map(|(it, _)| (*it).to_owned()).collect();
+    let (_, uid) = found.ok_or_else(|| ProfileFound::NoVersion(known()))?;
+    Ok((*uid).to_owned())
 }
 
 /// Orders versions as numbers, part by part: 1.10 comes after 1.9.

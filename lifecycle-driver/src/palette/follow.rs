@@ -44,7 +44,7 @@ impl Driver {
     }
 
     async fn follow_uid(&self, name: &str, uid: &str, report: &Reporter) -> Result<(), Error> {
-        let mut watch = Watch::new(self, name, uid, self.present(uid).await?.pool_names());
+        let mut watch = Watch::of(self, name, &self.present(uid).await?);
         watch.before().await?;
         // What is there is the first news.
         watch.last = Look::default();
@@ -71,7 +71,7 @@ impl Backend for Following<'_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
         self.looks += 1;
         if self.looks.is_multiple_of(POOLS_READ_AGAIN) && !self.watch.last.is("Deleting") {
-            let present = self.watch.driver().present(self.watch.uid()).await;
+            let present = self.watch.driver.present(&self.watch.uid).await;
             self.watch
                 .also(present.into_iter().flat_map(|it| it.pool_names()));
         }

@@ -9,7 +9,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::changes::Changes;
 use super::clusters::Present;
-use super::facts::{BackupLocation, ProfileFound, locations, profile};
+use super::facts::{BackupLocation, ProfileFound, gateways, locations, profile};
 use super::maintenance::would_go;
 use super::pack_values::with_ranges;
 use super::part::pools;
@@ -18,6 +18,7 @@ use super::preflight::missing_profile;
 use super::watch::Watch;
 use crate::facts::MaasFacts;
 use crate::look::Look;
+use crate::maintenance::in_maintenance;
 use crate::palette::part::details::Details;
 use crate::palette::part::sources::Sources;
 use crate::preflight::maas::not_chosen_by;
@@ -49,14 +50,10 @@ impl Driver {
         &self,
         document: &ClusterDocument,
     ) -> Result<Option<ClusterProfile>, Error> {
-        match profile(&self.palette, document.cluster_profile.as_ref()).await? {
-            ProfileFound::Profile(profile) => Ok(Some(*profile)),
-            ProfileFound::NotNamed => Ok(None),
-            missing => {
-                let wanted = document.cluster_profile.clone().unwrap_or_default();
-                let problem = missing_profile(&wanted, &missing);
-                Err(Error::new(ErrorKind::NotFound, problem.message).with_hint(problem.hint))
-            }
+        let found = profile(&self.palette, document.cluster_profile.as_ref()).await?;
+        match or_missing(found, document) {
+            (profile, None) => Ok(profile),
+            (_, Some(it)) => Err(Error::new(ErrorKind::NotFound, it.message).with_hint(it.hint)),
         }
     }
 
@@ -71,28 +68,16 @@ impl Driver {
             Details::read(&self.palette, uid),
             profile(&self.palette, document.cluster_profile.as_ref()),
             MaasFacts::gather(&self.maas, document),
-            async { self.palette.gateways().list().await?.complete() },
+            gateways(&self.palette),
             locations(&self.palette, document),
-            self.in_maintenance(),
+            in_maintenance(&self.maas, &self.policy),
         )?;
-        let look = Watch::new(self, &document.name, uid, present.pool_names())
-            .before()
-            .await?;
+        let look = Watch::of(self, &document.name, &present).before().await?;
         let asked_because = match look.repave_pending {
             true => self.palette.cluster(uid).repave().await?.spec.reasons,
             false => Vec::new(),
         };
-        let (profile, missing) = match profile {
-            ProfileFound::Profile(profile) => (Some(*profile), None),
-            ProfileFound::NotNamed => (None, None),
-            missing => {
-                let wanted = document.cluster_profile.clone().unwrap_or_default();
-                let mut problem = missing_profile(&wanted, &missing);
-                // As the client says it.
-                ErrorKind::NotFound.code().clone_into(&mut problem.code);
-                (None, Some(problem))
-            }
-        };
+        let (profile, missing) = or_missing(profile, document);
         Ok(Found {
             present,
             details,
@@ -109,36 +94,14 @@ impl Driver {
     }
 
     /// The cluster as it is, beside what the document wants.
-    pub(crate) async fn plan_update(
-        &self,
-        document: &ClusterDocument,
-        uid: &str,
-    ) -> Result<PlannedUpdate, Error> {
-        let found = self.found(document, uid).await?;
-        Ok(self.beside(found, document))
-    }
-
-    /// The same, from what was read already.
     pub(crate) fn beside(&self, found: Found, document: &ClusterDocument) -> PlannedUpdate {
-        let Found {
-            present,
-            details,
-            profile,
-            missing,
-            gateways,
-            locations,
-            machines,
-            subnets,
-            look,
-            asked_because,
-            worked_on,
-        } = found;
+        let (present, look, profile) = (found.present, found.look, found.profile);
         let sources = Sources {
             present: &present,
-            details: &details,
-            gateways: &gateways,
+            details: &found.details,
+            gateways: &found.gateways,
             profile: profile.as_ref(),
-            locations: &locations,
+            locations: &found.locations,
             look: &look,
         };
         let (mut scaled, told) = pools::autoscaled(document, &present);
@@ -146,23 +109,17 @@ impl Driver {
             scaled = with_ranges(&scaled, profile);
         }
         let mut changes = Changes::between(&sources, &scaled);
-        changes.problems.extend(missing);
+        changes.problems.extend(found.missing);
         changes.problems.extend(told);
         if look.repave_pending {
-            changes.wait_for(
-                &asked_because,
-                scaled.cluster_profile.as_ref(),
-                profile.as_ref(),
-            );
+            let wanted = scaled.cluster_profile.as_ref();
+            changes.wait_for(&found.asked_because, wanted, profile.as_ref());
         }
-        changes.no_way_back(
-            &present,
-            document.cluster_profile.as_ref(),
-            profile.as_ref(),
-        );
-        let would_go = would_go(&changes, &present, &scaled, &look, &worked_on);
-        let mut loose = not_chosen_by(document, &machines);
-        loose.extend(self.may_be_taken(document, &machines));
+        let named = document.cluster_profile.as_ref();
+        changes.no_way_back(&present, named, profile.as_ref());
+        let would_go = would_go(&changes, &present, &scaled, &look, &found.worked_on);
+        let mut loose = not_chosen_by(document, &found.machines);
+        loose.extend(self.may_be_taken(document, &found.machines));
         loose.retain(|problem| {
             let of = problem.args.get("pool").and_then(serde_json::Value::as_str);
             changes.pools().any(|pool| Some(pool) == of)
@@ -174,16 +131,15 @@ impl Driver {
             pool.skip_update &= !changes.replaces(&pool.id);
         }
         let spec = as_it_is(&changes, &present, &target);
+        // Of the others no address is used.
+        let mut subnets = found.subnets;
+        subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
         let world = self.world(Parts {
             spec: Some(&spec),
             look: Some(&look),
-            machines: Some(machines),
-            // Of the others no address is used.
-            subnets: subnets
-                .into_iter()
-                .filter(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref())
-                .collect(),
-            gateways: &gateways,
+            machines: Some(found.machines),
+            subnets,
+            gateways: &found.gateways,
         });
         let bounds = scaled.workers.iter().filter_map(|pool| {
             let now = present.pools.iter().find(|now| now.name == pool.name);
@@ -193,9 +149,7 @@ impl Driver {
             }?;
             Some((pool.name.clone(), bounds))
         });
-        if let Some(problem) = &would_go {
-            changes.problems.push(problem.clone());
-        }
+        changes.problems.extend(would_go.clone());
         PlannedUpdate {
             would_go,
             autoscaled: bounds.collect(),
@@ -204,10 +158,28 @@ impl Driver {
             target,
             profile,
             wanted: scaled.cluster_profile,
-            details,
-            locations,
+            details: found.details,
+            locations: found.locations,
             changes,
             look,
+        }
+    }
+}
+
+/// The profile that a document names, or what to say if there is no such profile.
+fn or_missing(
+    found: ProfileFound,
+    document: &ClusterDocument,
+) -> (Option<ClusterProfile>, Option<Problem>) {
+    match found {
+        ProfileFound::Profile(profile) => (Some(*profile), None),
+        ProfileFound::NotNamed => (None, None),
+        missing => {
+            let wanted = document.cluster_profile.clone().unwrap_or_default();
+            let mut problem = missing_profile(&wanted, &missing);
+            // As the client says it.
+            ErrorKind::NotFound.code().clone_into(&mut problem.code);
+            (None, Some(problem))
         }
     }
 }

@@ -8,15 +8,15 @@ use palette_client::{ClusterFilter, ClusterState, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
 
 use super::Driver;
-use super::clusters::{ClusterFound, state_text};
+use super::clusters::ClusterFound;
+use super::facts::gateways;
 use super::project::Project;
+use crate::tolerated::tolerate;
 
-/// The answer, unless this key may not ask.
-fn if_allowed<T>(answer: Result<Vec<T>, Error>) -> Result<Option<Vec<T>>, Error> {
-    match answer {
-        Err(error) if matches!(error.kind(), ErrorKind::Forbidden | ErrorKind::Scope) => Ok(None),
-        answer => answer.map(Some),
-    }
+/// The answer; an empty one if this key may not ask.
+fn if_allowed<T>(answer: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {
+    let allowed = tolerate(&[ErrorKind::Forbidden, ErrorKind::Scope], answer)?;
+    Ok(allowed.unwrap_or_default())
 }
 
 impl Driver {
@@ -94,11 +94,10 @@ impl Driver {
     /// The clusters of this name in all projects and outside of them; none if this key may not ask.
     async fn everywhere(&self, name: &str) -> Result<Vec<ClusterSummary>, Error> {
         let found = named(&self.palette.tenant(), name).await;
-        let mut found = if_allowed(found)?.unwrap_or_default();
+        let mut found = if_allowed(found)?;
         if found.iter().any(|cluster| project_of(cluster).is_none()) {
             // Those on which gateways run are nobody's clusters.
-            let gateways = self.palette.gateways().list().await;
-            let gateways = if_allowed(gateways.and_then(List::complete))?.unwrap_or_default();
+            let gateways = if_allowed(gateways(&self.palette).await)?;
             found.retain(|cluster| {
                 let mut gateways = gateways.iter();
                 !gateways.any(|it| it.spec.spectro_cluster_uid == cluster.metadata.uid)
@@ -113,8 +112,7 @@ impl Driver {
             return Ok(self.working(Project::Named(self.name_of(project).await)));
         }
         let projects = self.palette.tenant().projects().list().await;
-        let projects = if_allowed(projects.and_then(List::complete))?;
-        let mut projects = projects.unwrap_or_default();
+        let mut projects = if_allowed(projects.and_then(List::complete))?;
         Ok(match projects.len() {
             0 => self.clone(),
             1 => {
@@ -139,16 +137,6 @@ impl Driver {
         let mut projects = projects.into_iter().map(|project| project.metadata);
         let found = projects.find(|it| it.uid == project);
         found.map_or_else(|| project.to_owned(), |found| found.name)
-    }
-}
-
-impl From<ClusterSummary> for ClusterFound {
-    fn from(cluster: ClusterSummary) -> Self {
-        let state = state_text(cluster.status.state.as_ref());
-        Self {
-            uid: cluster.metadata.uid,
-            state: state.unwrap_or_else(|| "unknown".to_owned()),
-        }
     }
 }
 

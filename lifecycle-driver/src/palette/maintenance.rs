@@ -16,11 +16,6 @@ use crate::maintenance::{in_maintenance, refusal};
 use crate::preflight::maas::pool_paths;
 
 impl Driver {
-    /// The system ids of all machines in maintenance.
-    pub(super) async fn in_maintenance(&self) -> Result<BTreeSet<String>, Error> {
-        in_maintenance(&self.maas, &self.policy).await
-    }
-
     /// Whether nobody works on a machine of a cluster, before all of them are given back.
     ///
     /// # Errors
@@ -30,9 +25,8 @@ impl Driver {
         if look.deletion_started_ms.is_some() || look.abort_started_ms.is_some() {
             return Ok(());
         }
-        let worked_on = self.in_maintenance().await?;
-        let held = look.machines.iter().filter(|machine| !machine.back);
-        let held = held.filter(|machine| worked_on.contains(&machine.system_id));
+        let worked_on = in_maintenance(&self.maas, &self.policy).await?;
+        let held = look.held().filter(|it| worked_on.contains(&it.system_id));
         refusal(held.map(|machine| &*machine.hostname).collect(), then)
     }
 
@@ -88,8 +82,7 @@ pub(super) fn would_go(
         let both = now.zip(wanted);
         both.is_some_and(|(now, wanted)| pools::may_go(wanted, now.size, hostname))
     };
-    let machines = look.machines.iter().filter(|machine| !machine.back);
-    let machines = machines.filter(|machine| worked_on.contains(&machine.system_id));
+    let machines = look.held().filter(|it| worked_on.contains(&it.system_id));
     let going = machines.filter(|machine| may_go(&machine.pool, &machine.hostname));
     let hostnames = going.map(|machine| &*machine.hostname).collect();
     let refusal = refusal(hostnames, "Palette would replace it or give it back");

@@ -4,6 +4,7 @@ use lifecycle_core::spec::{ClusterDocument, NetworkDocument, PackOverride};
 use palette_client::{ClusterProfile, PackLayer};
 use serde_json::Value;
 
+use super::part::pack::of_layer;
 use crate::document::{read_tree, write};
 use crate::palette::preflight::packs;
 
@@ -117,8 +118,7 @@ fn replace(value: &mut Value, name: &str, wanted: &str) {
 /// The document with its address ranges in the values of the profile's Kubernetes pack, which is where nodes get them from.
 pub(crate) fn with_ranges(document: &ClusterDocument, profile: &ClusterProfile) -> ClusterDocument {
     let mut document = document.clone();
-    let mut packs = packs(profile).iter();
-    let kubernetes = packs.find(|pack| pack.layer == Some(PackLayer::Kubernetes));
+    let kubernetes = of_layer(packs(profile), &PackLayer::Kubernetes);
     let (Some(pack), Some(wanted)) = (kubernetes, &mut document.cluster_profile) else {
         return document;
     };

@@ -7,7 +7,7 @@ use lifecycle_core::{ClusterSpec, Severity, World};
 use palette_client::ClusterProfile;
 
 use crate::Problem;
-use crate::look::Look;
+use crate::look::{Look, count};
 use crate::palette::changes::Changes;
 use crate::palette::clusters::Present;
 use crate::palette::facts::BackupLocation;
@@ -35,6 +35,11 @@ pub(crate) struct PlannedUpdate {
 impl PlannedUpdate {
     pub(crate) fn uid(&self) -> &str {
         &self.present.uid
+    }
+
+    /// How many of its nodes have a machine.
+    pub(crate) fn in_use(&self) -> u32 {
+        count(self.look.nodes.iter().filter(|node| !node.name.is_empty()))
     }
 
     /// Whether Palette is still creating it.

@@ -5,11 +5,10 @@ use lifecycle_core::{Code, Plan, PreviewOptions, preview};
 use sdk_transport::Error;
 
 use super::Driver;
-use super::checked_update::CheckedUpdate;
 use super::create::Creation;
 use super::repave::Approval;
 use super::rollout::UpdateRollout;
-use crate::look::count;
+use crate::delete::being_deleted;
 use crate::preview::without_workers_s;
 use crate::problem::{blockers_of, problems_of};
 use crate::update_plan::blockers_in;
@@ -75,16 +74,20 @@ impl Driver {
         written: Written<'a>,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
         Box::pin(async move {
-            let (driver, found) = self.located(written.name()).await?;
+            let name = written.name();
+            let (driver, found) = self.located(name).await?;
             let mut preview = match found {
                 Some(found) if found.state == "Deleting" => ClusterPreview {
-                    blockers: vec![Problem::of_error(&crate::delete::being_deleted(
-                        written.name(),
-                    ))],
+                    blockers: vec![Problem::of_error(&being_deleted(name))],
                     ..ClusterPreview::empty(written.name())
                 },
                 Some(found) => driver.preview_change(written, &found.uid).await?,
-                None => driver.preview_creation(written).await?,
+                None => {
+                    let (document, positions) = written.owned();
+                    let mut preview = driver.creation(&document, &positions).await.preview(name)?;
+                    preview.agreement = Some(driver.needed_for_new(&document));
+                    preview
+                }
             };
             preview.project = driver.project.name().map(str::to_owned);
             preview.feasible = preview.blockers.is_empty();
@@ -93,24 +96,13 @@ impl Driver {
         })
     }
 
-    async fn preview_creation(&self, written: Written<'_>) -> Result<ClusterPreview, Error> {
-        let (document, positions) = written.owned();
-        let creation = self.creation(&document, &positions).await;
-        let mut preview = creation.preview(&document.name)?;
-        preview.agreement = Some(self.needed_for_new(&document));
-        Ok(preview)
-    }
-
     pub(super) async fn preview_change(
         &self,
         written: Written<'_>,
         uid: &str,
     ) -> Result<ClusterPreview, Error> {
-        let CheckedUpdate {
-            planned_update,
-            outcome,
-            ..
-        } = self.check_update(written, uid).await?;
+        let checked = self.check_update(written, uid).await?;
+        let planned_update = checked.planned_update;
         let is_over = UpdateRollout::new(self, written, &planned_update, Approval::default())
             .is_over(&planned_update.look);
         let mut answer = ClusterPreview {
@@ -122,7 +114,7 @@ impl Driver {
             },
             ..ClusterPreview::empty(written.name())
         };
-        match outcome {
+        match checked.outcome {
             Ok(update) => {
                 // The spare machines that an earlier operation found may be in use by what it has begun.
                 if !planned_update.is_begun() {
@@ -151,8 +143,7 @@ impl Driver {
         }
         answer.replaces = planned_update.replaced_nodes();
         answer.warn_of_return(written.document(), &planned_update.look.nodes);
-        let nodes = planned_update.look.nodes.iter();
-        answer.in_use = count(nodes.filter(|node| !node.name.is_empty()));
+        answer.in_use = planned_update.in_use();
         answer.agreement = Some(self.needed_for(written.document(), &planned_update));
         answer.without_workers_s = without_workers_s(written.document(), &answer.plan);
         Ok(answer)

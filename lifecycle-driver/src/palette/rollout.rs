@@ -40,7 +40,7 @@ const BLOCKED: u32 = 4;
 pub(super) struct UpdateRollout<'a> {
     driver: &'a Driver,
     written: Written<'a>,
-    approval: Approval,
+    pub(super) approval: Approval,
     pub(super) watch: Watch<'a>,
     pub(super) recorder: Recorder,
     goal: UpdateGoal,
@@ -65,7 +65,7 @@ pub(super) struct UpdateRollout<'a> {
 pub(super) struct Seen {
     look: Look,
     /// The cluster beside its document, where that was asked for.
-    judged: Option<Box<CheckedUpdate>>,
+    checked: Option<Box<CheckedUpdate>>,
     /// Whether what the comparison found against it counts.
     counts: bool,
 }
@@ -77,11 +77,7 @@ pub(super) enum Step {
     /// What differs, up to the next question.
     Changes(Box<PlannedUpdate>, Permit),
     /// Pools that nothing needs any more.
-    RemovePools {
-        config_uid: String,
-        pools: Vec<String>,
-        permit: Permit,
-    },
+    RemovePools(Box<PlannedUpdate>, Permit),
 }
 
 impl<'a> UpdateRollout<'a> {
@@ -93,7 +89,7 @@ impl<'a> UpdateRollout<'a> {
         approval: Approval,
     ) -> Self {
         let look = &planned_update.look;
-        let pools = planned_update.present.pool_names();
+
         let mut goal = UpdateGoal::new(look);
         goal.expect_sizes(&planned_update.target);
         goal.autoscaled.clone_from(&planned_update.autoscaled);
@@ -104,7 +100,7 @@ impl<'a> UpdateRollout<'a> {
                 goal.suspect(look);
             }
         }
-        let mut watch = Watch::new(driver, written.name(), planned_update.uid(), pools);
+        let mut watch = Watch::of(driver, written.name(), &planned_update.present);
         watch.also(planned_update.target.pools().map(|pool| pool.id.clone()));
         Self {
             approval,
@@ -183,13 +179,6 @@ impl<'a> UpdateRollout<'a> {
         self.goal.is_reached(look)
     }
 
-    /// Says which nodes go, before anything is changed.
-    pub(super) async fn announce(&self, planned_update: &PlannedUpdate, report: &Reporter) {
-        self.driver
-            .announce(planned_update, &self.approval, report)
-            .await;
-    }
-
     /// Whether the call was made already, with the same content. The size of a pool that an autoscaler changes is no part of it.
     fn has_sent(&self, call: &Call, planned_update: &PlannedUpdate) -> bool {
         self.is_created || self.sent.contains(&content(call, planned_update))
@@ -212,7 +201,7 @@ impl<'a> UpdateRollout<'a> {
     fn doubt(
         &mut self,
         again: &[Change],
-        judged: &CheckedUpdate,
+        checked: &CheckedUpdate,
         look: &Look,
     ) -> Result<(), Error> {
         self.counts_at_ms = look.at_ms.saturating_add(PAUSE_MS);
@@ -224,7 +213,7 @@ impl<'a> UpdateRollout<'a> {
         };
         if self.different >= DIFFERENT {
             let error = changed_by_others(name, again);
-            return Err(match &judged.outcome {
+            return Err(match &checked.outcome {
                 Ok(_) => error,
                 Err(why) => error.with_hint(format!(
                     "make the document say what the cluster has, as `describe` does: {}",
@@ -233,7 +222,7 @@ impl<'a> UpdateRollout<'a> {
             });
         }
         let is_excused = self.approval.options.despite_blockers || look.repave_pending;
-        let blockers = match &judged.outcome {
+        let blockers = match &checked.outcome {
             _ if is_excused || !again.is_empty() => Vec::new(),
             Ok(preview) => blockers_of(&preview.plan),
             Err(error) => problems_of(error),
@@ -319,7 +308,7 @@ impl Backend for UpdateRollout<'_> {
         self.recorder.record(&look);
         self.goal.see(&look);
         if self.is_answered && !look.repave_pending {
-            self.driver.answered(self.watch.uid(), &self.approval).await;
+            self.driver.answered(&self.watch.uid, &self.approval).await;
             // What is changed while nodes are replaced is asked for anew.
             self.is_answered = false;
             self.is_new = true;
@@ -329,23 +318,20 @@ impl Backend for UpdateRollout<'_> {
         let counts = look.at_ms >= self.counts_at_ms;
         let is_reached = self.goal.is_reached(&look);
         let is_due = self.is_new || counts || is_asked || is_reached;
-        let judged = if is_due && !has_ended {
-            let judged = self
-                .driver
-                .check_update(self.written, self.watch.uid())
-                .await;
-            match judged {
-                Ok(judged) => Some(Box::new(judged)),
+        let checked = if is_due && !has_ended {
+            let uid = &self.watch.uid;
+            match self.driver.check_update(self.written, uid).await {
+                Ok(checked) => Some(Box::new(checked)),
                 Err(error) if may_pass(&error) || clusters::is_young(&error) => None,
                 Err(error) => return Err(error),
             }
         } else {
             None
         };
-        self.is_new &= judged.is_none();
+        self.is_new &= checked.is_none();
         Ok(Seen {
             look,
-            judged,
+            checked,
             counts,
         })
     }
@@ -359,10 +345,10 @@ impl Backend for UpdateRollout<'_> {
         if look.is("Error") {
             return Err(self.watch.failed(&clusters::open_conditions(look)));
         }
-        let Some(judged) = seen.judged else {
+        let Some(checked) = seen.checked else {
             return Ok(Next::Wait);
         };
-        let all = &judged.planned_update;
+        let all = &checked.planned_update;
         if self.ends_when_created && !all.is_being_created() {
             return Ok(Next::Done);
         }
@@ -375,7 +361,7 @@ impl Backend for UpdateRollout<'_> {
         }
         let is_reached = self.goal.is_reached(look);
         let mut again = Vec::new();
-        for (turn, planned_update) in judged.turns.iter().chain(once(all)).enumerate() {
+        for (turn, planned_update) in checked.turns.iter().chain(once(all)).enumerate() {
             let (has_new, sent) = self.sort(planned_update);
             if has_new {
                 // Palette changes no cluster that it is still creating; and each turn ends before the next one begins.
@@ -384,29 +370,25 @@ impl Backend for UpdateRollout<'_> {
                     return Ok(Next::Wait);
                 }
                 let permit = self.permit(all)?;
-                let changes = Box::new(judged.into_turn(turn));
+                let changes = Box::new(checked.into_turn(turn));
                 return Ok(Next::Send(Step::Changes(changes, permit)));
             }
             again = sent;
         }
         if seen.counts {
-            self.doubt(&again, &judged, look)?;
+            self.doubt(&again, &checked, look)?;
         }
         if !again.is_empty() || !is_reached {
             return Ok(Next::Wait);
         }
-        let pools = all.changes.removed();
-        if pools.is_empty() {
+        if all.changes.removed().is_empty() {
             return Ok(Next::Done);
         }
         // What takes the place of a pool runs before the pool goes.
-        let config_uid = all.present.config_uid.clone();
+
         let permit = self.permit(all)?;
-        Ok(Next::Send(Step::RemovePools {
-            config_uid,
-            pools,
-            permit,
-        }))
+        let all = Box::new(checked.planned_update);
+        Ok(Next::Send(Step::RemovePools(all, permit)))
     }
 
     async fn send(&mut self, step: Step, report: &Reporter) -> Result<Then, Error> {
@@ -415,11 +397,8 @@ impl Backend for UpdateRollout<'_> {
         self.counts_at_ms = self.watch.last.at_ms.saturating_add(PAUSE_MS);
         match step {
             Step::Answer(permit) => {
-                let uid = self.watch.uid().to_owned();
-                self.is_answered = self
-                    .driver
-                    .repave(&uid, &self.approval, permit, report)
-                    .await?;
+                let (uid, approval) = (&self.watch.uid, &self.approval);
+                self.is_answered = self.driver.repave(uid, approval, permit, report).await?;
                 if !self.approval.options.approve_repave {
                     // Somebody else is asked.
                     return Ok(Then::Rest);
@@ -428,13 +407,9 @@ impl Backend for UpdateRollout<'_> {
             Step::Changes(planned_update, permit) => {
                 self.change(&planned_update, permit, report).await?;
             }
-            Step::RemovePools {
-                config_uid,
-                pools,
-                permit,
-            } => {
-                pools::remove(self.driver, &config_uid, &pools, permit, report).await?;
-                self.goal.gone.extend(pools);
+            Step::RemovePools(planned_update, permit) => {
+                pools::remove(self.driver, &planned_update, permit, report).await?;
+                self.goal.gone.extend(planned_update.changes.removed());
             }
         }
         Ok(Then::Look)

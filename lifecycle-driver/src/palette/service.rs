@@ -60,9 +60,7 @@ impl ClusterManager for Driver {
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
         let (driver, found) = self.cluster_named(cluster).await?;
         let present = driver.present(&found.uid).await?;
-        let look = Watch::new(&driver, cluster, &found.uid, present.pool_names())
-            .before()
-            .await?;
+        let look = Watch::of(&driver, cluster, &present).before().await?;
         let workers = present.pools.iter().filter(|pool| !pool.is_control_plane);
         let pools = workers.clone();
         let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DRAIN_DEADLINE_S));

@@ -8,12 +8,12 @@ use palette_client::ProfilesOptions;
 use sdk_transport::Error;
 
 use super::Driver;
-use super::checked_update::{CheckedUpdate, unblocked};
+use super::checked_update::unblocked;
 use super::update_options::UpdateOptions;
 use super::updated::{UpdatePreview, UpdatedCluster};
 use crate::approval::Unapproved;
 use crate::compare::Comparison;
-use crate::look::{Look, count};
+use crate::look::Look;
 use crate::operation::{Operation, Reporter};
 use crate::palette::pack_values::with_ranges;
 use crate::palette::part::exchange::exchange;
@@ -42,10 +42,10 @@ impl Driver {
     ) -> BoxFuture<'a, Result<UpdatePreview, Error>> {
         Box::pin(async move {
             let (driver, found) = self.cluster_named(&written.document.name).await?;
-            let judged = driver.check_update(written, &found.uid).await?;
+            let checked = driver.check_update(written, &found.uid).await?;
             Ok(UpdatePreview {
-                needs_approval: driver.asks_for_approval(&judged.planned_update).await?,
-                ..judged.outcome?
+                needs_approval: driver.asks_for_approval(&checked.planned_update).await?,
+                ..checked.outcome?
             })
         })
     }
@@ -89,21 +89,17 @@ impl Driver {
         report: &Reporter,
     ) -> Result<UpdatedCluster, Error> {
         let name = written.name();
-        let CheckedUpdate {
-            planned_update,
-            outcome,
-            ..
-        } = self.check_update(written, uid).await?;
+        let checked = self.check_update(written, uid).await?;
+        let (planned_update, outcome) = (checked.planned_update, checked.outcome);
         if matches!(&outcome, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str())
         {
             // Whoever waits for the cluster first hears now what is missing afterwards.
             self.approval_for(&planned_update, options).await?;
         }
-        let judged = outcome?;
+        let preview = outcome?;
         let document = written.document();
         let needed = self.needed_for(document, &planned_update);
-        let in_use = planned_update.look.nodes.iter();
-        let in_use = count(in_use.filter(|node| !node.name.is_empty()));
+        let in_use = planned_update.in_use();
         self.bounds.check(&needed, in_use, document.max_lost)?;
         let options = &UpdateOptions {
             approve_repave: options.approve_repave || self.bounds.approve(),
@@ -114,19 +110,19 @@ impl Driver {
         {
             return Err(refused_all(&[problem]));
         }
-        for problem in judged.warnings.iter().cloned() {
+        for problem in preview.warnings.iter().cloned() {
             report.warn(problem);
         }
         let done = |look: Look, comparison| UpdatedCluster {
             name: name.to_owned(),
             uid: uid.to_owned(),
-            changes: judged.changes.clone(),
-            warnings: judged.warnings.clone(),
-            plan: judged.plan.clone(),
+            changes: preview.changes.clone(),
+            warnings: preview.warnings.clone(),
+            plan: preview.plan.clone(),
             comparison,
             look,
         };
-        let nothing_differs = judged.changes.is_empty();
+        let nothing_differs = preview.changes.is_empty();
         if !nothing_differs {
             let now = planned_update
                 .is_begun()
@@ -136,7 +132,7 @@ impl Driver {
         let was_approved = planned_update.present.approved.is_some();
         // The spare machines that an earlier operation found may be in use by what it has begun.
         if !nothing_differs && !options.despite_blockers && !planned_update.is_begun() {
-            unblocked(&judged.plan)?;
+            unblocked(&preview.plan)?;
         }
         let approval = self.approval_for(&planned_update, options).await?;
         let are_noted = approval.are_noted();
@@ -147,13 +143,14 @@ impl Driver {
             }
             return Ok(done(planned_update.look, Comparison::default()));
         }
-        rollout.announce(&planned_update, report).await;
-        report.will_take(judged.plan.duration_p50_s);
+        self.announce(&planned_update, &rollout.approval, report)
+            .await;
+        report.will_take(preview.plan.duration_p50_s);
         rollout.finish(report).await?;
         if was_approved || are_noted {
             self.forget_approval(uid, report).await;
         }
-        let mut comparison = rollout.recorder.compare(&judged.plan);
+        let mut comparison = rollout.recorder.compare(&preview.plan);
         if nothing_differs {
             // What was waited for is not what was planned here.
             comparison.differences.clear();

@@ -9,7 +9,7 @@ use maas_client::MachineFilter;
 use palette_client::{ClusterHandle, ClusterState, EventFilter, MachineState, NodePoolHandle};
 use sdk_transport::{Error, ErrorKind};
 
-use super::clusters::{is_gone, look_at};
+use super::clusters::{Present, is_gone, look_at};
 use super::held::Held;
 use crate::facts::maas::{is_free, machines_by, status};
 use crate::late::late;
@@ -21,8 +21,9 @@ use crate::{Driver, EventKind, Holder, Resource};
 
 /// A cluster under watch: remembers what was seen, so that each look tells only what is new.
 pub(crate) struct Watch<'a> {
-    driver: &'a Driver,
-    uid: String,
+    pub(crate) driver: &'a Driver,
+    /// The cluster's.
+    pub(crate) uid: String,
     name: String,
     config_uid: Option<String>,
     pools: Vec<String>,
@@ -64,13 +65,9 @@ impl<'a> Watch<'a> {
         }
     }
 
-    /// The cluster's.
-    pub(crate) fn uid(&self) -> &str {
-        &self.uid
-    }
-
-    pub(crate) fn driver(&self) -> &'a Driver {
-        self.driver
+    /// For a cluster with the pools that it has at present.
+    pub(crate) fn of(driver: &'a Driver, name: &str, present: &Present) -> Self {
+        Self::new(driver, name, &present.uid, present.pool_names())
     }
 
     pub(crate) fn cluster(&self) -> ClusterHandle {
@@ -89,7 +86,7 @@ impl<'a> Watch<'a> {
     /// Looks once; what is new is told.
     pub(crate) async fn look(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
         let at_ms = self.driver.now_ms();
-        let mut look = match self.driver.palette.cluster(&self.uid).get().await {
+        let mut look = match self.cluster().get().await {
             Ok(cluster) => {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
@@ -173,7 +170,7 @@ impl<'a> Watch<'a> {
         if !running {
             return Ok(None);
         }
-        let overview = self.driver.palette.cluster(&self.uid).overview().await?;
+        let overview = self.cluster().overview().await?;
         Ok(overview
             .status
             .health
@@ -186,12 +183,9 @@ impl<'a> Watch<'a> {
             return Ok(Vec::new());
         };
         let config = self.driver.palette.cloud_config(config_uid);
-        let mut lists = Vec::with_capacity(self.pools.len());
-        for pool in &self.pools {
-            lists.push(nodes_of(config.node_pool(pool), pool.clone()));
-        }
-        let lists = try_join_all(lists).await?;
-        Ok(lists.into_iter().flatten().collect())
+        let pools = self.pools.iter();
+        let lists = pools.map(|pool| nodes_of(config.node_pool(pool), pool));
+        Ok(try_join_all(lists).await?.concat())
     }
 
     /// Palette's events that were not seen yet, the newest first.
@@ -200,11 +194,7 @@ impl<'a> Watch<'a> {
             return Ok(Vec::new());
         }
         let mut fresh = Vec::new();
-        let mut events = self
-            .driver
-            .palette
-            .cluster(&self.uid)
-            .events(&EventFilter::newest_first());
+        let mut events = self.cluster().events(&EventFilter::newest_first());
         while let Some(event) = events.next().await {
             match event {
                 Ok(event) if self.events_seen.contains(&event.metadata.uid) => break,
@@ -252,13 +242,8 @@ impl<'a> Watch<'a> {
             }
             let back = held.is_back(lost, status);
             let pool = self.followed.get(&machine.hostname).cloned();
-            let since = (&self.last, at_ms);
-            machines.push(MachineSeen::of(
-                machine,
-                pool.unwrap_or_default(),
-                back,
-                since,
-            ));
+            let pool = pool.unwrap_or_default();
+            machines.push(MachineSeen::of(machine, pool, back, (&self.last, at_ms)));
         }
         Ok(machines)
     }
@@ -301,21 +286,14 @@ impl<'a> Watch<'a> {
     }
 }
 
-async fn nodes_of(pool: NodePoolHandle, name: String) -> Result<Vec<NodeSeen>, Error> {
-    match pool
-        .machines(&palette_client::MachineFilter::default())
-        .collect_all()
-        .await
-    {
-        Ok(machines) => Ok(machines
-            .complete()?
-            .iter()
-            .map(|machine| node_seen(&name, machine))
-            .collect()),
+async fn nodes_of(pool: NodePoolHandle, name: &str) -> Result<Vec<NodeSeen>, Error> {
+    let all = palette_client::MachineFilter::default();
+    let machines = match pool.machines(&all).collect_all().await {
         // A pool can vanish between two calls.
-        Err(error) if is_gone(&error) => Ok(Vec::new()),
-        Err(error) => Err(error),
-    }
+        Err(error) if is_gone(&error) => return Ok(Vec::new()),
+        machines => machines?.complete()?,
+    };
+    Ok(machines.iter().map(|it| node_seen(name, it)).collect())
 }
 
 fn node_seen(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
@@ -324,29 +302,22 @@ fn node_seen(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     } else {
         &machine.spec.hostname
     };
-    let maintenance = machine.status.maintenance_status.as_ref();
+    let (status, created) = (&machine.status, machine.metadata.creation_timestamp);
+    let maintenance = status.maintenance_status.as_ref();
+    let state = status.instance_state.as_ref();
     NodeSeen {
         name: host.split('.').next().unwrap_or_default().to_owned(),
         uid: machine.metadata.uid.clone(),
         pool: pool.to_owned(),
         zone: Some(machine.spec.az.clone()).filter(|zone| !zone.is_empty()),
-        state: machine
-            .status
-            .instance_state
-            .as_ref()
-            .map_or("Unknown", MachineState::as_str)
-            .to_owned(),
-        ready: machine.status.ready,
+        state: state.map_or("Unknown", MachineState::as_str).to_owned(),
+        ready: status.ready,
         cordoned: maintenance.is_some_and(|m| m.action == "cordon" && m.state != "Failed"),
-        created_ms: machine
-            .metadata
-            .creation_timestamp
-            .map(jiff::Timestamp::as_millisecond),
-        addresses: machine
-            .status
+        created_ms: created.map(jiff::Timestamp::as_millisecond),
+        addresses: status
             .addresses
             .iter()
-            .map(|address| address.address.clone())
+            .map(|it| it.address.clone())
             .collect(),
     }
 }

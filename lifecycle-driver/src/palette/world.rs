@@ -18,7 +18,8 @@ impl Driver {
     pub async fn observe(&self, document: &ClusterDocument) -> Result<World, Error> {
         let (driver, found) = self.located(&document.name).await?;
         if let Some(found) = found {
-            return Ok(driver.plan_update(document, &found.uid).await?.world);
+            let found = driver.found(document, &found.uid).await?;
+            return Ok(driver.beside(found, document).world);
         }
         let (maas, palette) = tokio::try_join!(
             MaasFacts::gather(&driver.maas, document),

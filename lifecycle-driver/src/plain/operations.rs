@@ -89,28 +89,32 @@ impl AnyDriver {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput), also for a document with mistakes.
     pub fn start(&self, name: &str, given: Value, hooks: &[String]) -> Result<Asking, Error> {
-        let task = named(name, given)?;
-        if let Task::Service(whose, _) | Task::Repair(whose, _) = &task {
-            let (servers, questions, answers) = self.servers_of(whose)?.asking(hooks)?;
-            let operation = match &task {
-                Task::Repair(_, options) => servers.repair(options).into_json(),
-                Task::Service(_, options) => servers.service(options).into_json(),
-                _ => self.begin(&format!("`{name}`"), task)?,
-            };
-            return Ok(Asking::new(operation, Some(questions), answers));
-        }
-        let (driver, questions, answers) = match self {
-            Self::Pools(driver) => {
-                let (driver, questions, answers) = driver.as_ref().clone().asking(hooks)?;
-                (Self::Pools(Box::new(driver)), Some(questions), answers)
+        let (called, task) = (format!("`{name}`"), named(name, given)?);
+        let (operation, questions, answers) = match (self, task) {
+            (_, Task::Service(whose, options)) => {
+                let (servers, questions, answers) = self.servers_of(&whose)?.asking(hooks)?;
+                (
+                    servers.service(&options).into_json(),
+                    Some(questions),
+                    answers,
+                )
             }
-            _ => (self.clone(), None, Answers::default()),
+            (_, Task::Repair(whose, options)) => {
+                let (servers, questions, answers) = self.servers_of(&whose)?.asking(hooks)?;
+                (
+                    servers.repair(&options).into_json(),
+                    Some(questions),
+                    answers,
+                )
+            }
+            (Self::Pools(driver), task) => {
+                let (driver, questions, answers) = driver.as_ref().clone().asking(hooks)?;
+                let driver = Self::Pools(Box::new(driver));
+                (driver.begin(&called, task)?, Some(questions), answers)
+            }
+            (_, task) => (self.begin(&called, task)?, None, Answers::default()),
         };
-        Ok(Asking::new(
-            driver.begin(&format!("`{name}`"), task)?,
-            questions,
-            answers,
-        ))
+        Ok(Asking::new(operation, questions, answers))
     }
 
     pub(super) fn servers_of(&self, whose: &Existing) -> Result<Servers, Error> {

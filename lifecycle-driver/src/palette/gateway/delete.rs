@@ -8,7 +8,8 @@ use crate::delete::{DeletedCluster, machines_left};
 use crate::operation::{Operation, Reporter};
 use crate::palette::watch::Watch;
 use crate::taken_machines::TakenMachines;
-use crate::{Agreement, DeletionPreview, Driver, Lost, Problem, Purpose, Resource, ResourceKind};
+use crate::tolerated::if_found;
+use crate::{Agreement, DeletionPreview, Driver, Problem, Resource, ResourceKind};
 
 impl Driver {
     /// Deletes a private cloud gateway, and waits until MAAS has its machines back. What does not come back is named as left over, with the
@@ -45,9 +46,7 @@ impl Driver {
     /// What the deletion of a gateway costs, and why it cannot go.
     async fn needed_without(&self, gateway: &Gateway) -> Result<(Agreement, Option<Error>), Error> {
         let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
-        let mut needed = Agreement::new(Purpose::Delete, name, self.place(), String::new());
-        needed.uid = Some(uid.clone());
-        needed.lost = vec![Lost::new(ResourceKind::Gateway, name, uid)];
+        let mut needed = Agreement::to_delete(ResourceKind::Gateway, name, uid, self.place());
         let cluster_uid = &gateway.spec.spectro_cluster_uid;
         if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
             return Ok((needed.sealed(), None));
@@ -61,13 +60,9 @@ impl Driver {
             );
             return Ok((needed.sealed(), Some(error)));
         }
-        let pools = self.present(cluster_uid).await?.pool_names();
-        let before = Watch::new(self, name, cluster_uid, pools.clone())
-            .before()
-            .await?;
-        for pool in &pools {
-            needed.with_pool(pool, before.pool(pool), |_| true, 0);
-        }
+        let present = self.present(cluster_uid).await?;
+        let before = Watch::of(self, name, &present).before().await?;
+        needed.lose(&before.nodes);
         let then = format!("{name} is not deleted");
         let blocker = self.check_maintenance(&before, &then).await.err();
         Ok((needed.sealed(), blocker))
@@ -90,7 +85,7 @@ impl Driver {
         let cluster_uid = gateway.spec.spectro_cluster_uid;
         if !cluster_uid.is_empty() && !gateway.spec.is_self_hosted {
             let present = self.present(&cluster_uid).await?;
-            let mut watch = Watch::new(self, name, &cluster_uid, present.pool_names());
+            let mut watch = Watch::of(self, name, &present);
             hosts = present.api_hosts;
             let before = watch.before().await?;
             report.ledger(|created| created.put(resource.clone()));
@@ -108,10 +103,7 @@ impl Driver {
             machines = look.machines;
         }
         report.begin(format!("deleting the gateway {name}")).await;
-        match permit.delete_gateway(&handle).await {
-            Err(error) if error.kind() == ErrorKind::NotFound => {}
-            deleted => deleted?,
-        }
+        if_found(permit.delete_gateway(&handle).await)?;
         report.removed(&resource);
         let dns_names = match &*hosts {
             [] => Vec::new(),

@@ -221,12 +221,6 @@ impl Driver {
         })
     }
 
-    /// MAAS's own address as this driver knows it.
-    fn maas_address(&self) -> String {
-        let base = self.maas.base_url().as_str().trim_end_matches('/');
-        base.trim_end_matches("/api/2.0").to_owned()
-    }
-
     /// Free machines of the size that a gateway needs, in the zones and the pool that were chosen.
     async fn for_a_gateway(&self, document: &Value) -> Result<Vec<Machine>, Error> {
         let ready = MachineFilter::new().status(NodeStatus::Ready);
@@ -265,21 +259,12 @@ impl Driver {
 
     /// What has to be reached without a proxy, as far as it is known.
     async fn direct(&self) -> Result<Value, Error> {
-        let mut direct: Vec<String> = self
-            .maas
-            .base_url()
-            .host_str()
-            .map(str::to_owned)
-            .into_iter()
-            .collect();
+        let host = self.maas.base_url().host_str();
+        let mut direct = Vec::from_iter(host.map(str::to_owned));
         let domains = self.maas.domains().list().await?.complete()?;
         direct.extend(domains.into_iter().map(|domain| domain.name));
-        direct.extend(
-            subnets_of(&self.maas)
-                .await?
-                .iter()
-                .map(ToString::to_string),
-        );
+        let subnets = subnets_of(&self.maas).await?;
+        direct.extend(subnets.iter().map(ToString::to_string));
         direct.push(self.free_range(PODS).await?);
         direct.push(self.free_range(SERVICES).await?);
         direct.retain(|entry| !entry.is_empty());

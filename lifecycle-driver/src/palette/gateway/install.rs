@@ -22,7 +22,7 @@ use crate::palette::part::pools::gib_of_gb;
 use crate::palette::preflight::packs;
 use crate::palette::watch::Watch;
 use crate::stored_file::{self, Readers};
-use crate::{ApplyOptions, Change, Created, Driver, EventKind, Problem, Resource, UpdateOptions};
+use crate::{ApplyOptions, Change, Created, Driver, Problem, Resource, UpdateOptions};
 
 /// A gateway that was installed.
 #[plain(Eq)]
@@ -75,12 +75,8 @@ impl Driver {
         positions: &Positions,
         manifest: impl Into<PathBuf>,
     ) -> Operation<InstalledGateway> {
-        self.begin_install(
-            gateway,
-            positions,
-            manifest.into(),
-            UpdateOptions::default(),
-        )
+        let options = UpdateOptions::default();
+        self.begin_install(gateway, positions, manifest.into(), options)
     }
 
     /// The same, but nodes of a gateway that runs are not replaced unless the options allow it, as [`Driver::apply`] does it with clusters.
@@ -150,8 +146,7 @@ impl Driver {
         let mut gateway = match found {
             Some(gateway) => {
                 let uid = Some(gateway.metadata.uid.clone());
-                let resource = Resource::gateway(&document.name, uid);
-                report.tell(EventKind::Reused { resource });
+                report.reused(Resource::gateway(&document.name, uid));
                 gateway
             }
             None => {
@@ -179,8 +174,7 @@ impl Driver {
                     permit.delete_gateway(&handle).await?;
                     report.removed(&Resource::gateway(&own, Some(own_uid)));
                     let uid = Some(gateway.metadata.uid.clone());
-                    let resource = Resource::gateway(&document.name, uid);
-                    report.tell(EventKind::Reused { resource });
+                    report.reused(Resource::gateway(&document.name, uid));
                     handle = self.palette.gateway(&gateway.metadata.uid);
                 }
                 created => {
@@ -283,15 +277,9 @@ fn with_network(
             ("noProxy", proxy.no_proxy.join(",")),
         ]);
     }
-    let unset: Vec<&str> = wanted
-        .iter()
-        .map(|(name, _)| *name)
-        .filter(|name| {
-            !packs
-                .iter()
-                .any(|pack| pack_values::has(&pack.values, name))
-        })
-        .collect();
+    let has_place = |name: &str| packs.iter().any(|it| pack_values::has(&it.values, name));
+    let names = wanted.iter().map(|(name, _)| *name);
+    let unset: Vec<&str> = names.filter(|name| !has_place(name)).collect();
     let changed = packs.iter().filter_map(|pack| {
         let values = pack_values::with_values(&pack.values, &wanted);
         (values != pack.values).then(|| PackOptions::new(&pack.name, values))

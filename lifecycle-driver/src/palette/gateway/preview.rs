@@ -87,8 +87,8 @@ impl Driver {
                     ..Look::default()
                 });
             }
-            let pools = driver.present(cluster_uid).await?.pool_names();
-            Watch::new(&driver, name, cluster_uid, pools).before().await
+            let present = driver.present(cluster_uid).await?;
+            Watch::of(&driver, name, &present).before().await
         })
     }
 

@@ -4,7 +4,7 @@ use lifecycle_core::spec::ClusterProfile as ProfileDocument;
 use lifecycle_core::spec::{PackOverride, pack_values};
 use palette_client::Variable as VariableOptions;
 use palette_client::{
-    ApplyAction, ClusterProfile, ClusterProfileTemplate, PackOptions, ProfileOptions, ProfileType,
+    ApplyAction, ClusterProfile, ClusterProfileTemplate, PackOptions, ProfileOptions,
     ProfilesOptions,
 };
 
@@ -18,22 +18,10 @@ pub(crate) fn attached<'a>(
     present: &'a Present,
     wanted: &ClusterProfile,
 ) -> Option<&'a ClusterProfileTemplate> {
-    let profiles = &present.profiles;
-    let is_infra = |profile: &&ClusterProfileTemplate| {
-        matches!(
-            profile.kind,
-            Some(ProfileType::Cluster | ProfileType::Infra)
-        )
-    };
-    profiles
-        .iter()
-        .find(|profile| profile.uid == wanted.metadata.uid)
-        .or_else(|| {
-            profiles
-                .iter()
-                .find(|profile| profile.name == wanted.metadata.name)
-        })
-        .or_else(|| profiles.iter().find(is_infra))
+    let profiles = || present.profiles.iter();
+    let same = profiles().find(|profile| profile.uid == wanted.metadata.uid);
+    same.or_else(|| profiles().find(|profile| profile.name == wanted.metadata.name))
+        .or_else(|| present.infra_profile())
 }
 
 /// The wanted profile as it is sent to a cluster. Values that mean the same as those on the cluster keep their spelling, so that nothing is replaced for
@@ -111,21 +99,12 @@ pub(crate) fn exchange(
         .resolve_notification(true)
 }
 
-/// The same for a cluster: what is sent to it, or would be.
-pub(crate) fn exchange_on(
-    present: &Present,
-    wanted: &ProfileDocument,
-    profile: &ClusterProfile,
-) -> ProfilesOptions {
-    let attached = attached(present, profile).map(|now| now.uid.as_str());
-    let wanted = with_own_values(present, wanted, profile);
-    exchange(&wanted, Some(profile), attached)
-}
-
 impl PlannedUpdate {
     /// The wanted profile as Palette takes it; none if the document names none.
     pub(crate) fn profiles(&self) -> Option<ProfilesOptions> {
         let (wanted, profile) = (self.wanted.as_ref()?, self.profile.as_ref()?);
-        Some(exchange_on(&self.present, wanted, profile))
+        let attached = attached(&self.present, profile).map(|now| now.uid.as_str());
+        let wanted = with_own_values(&self.present, wanted, profile);
+        Some(exchange(&wanted, Some(profile), attached))
     }
 }

@@ -9,7 +9,7 @@ pub(crate) mod exchange;
 pub(crate) mod features;
 pub(crate) mod metadata;
 pub(crate) mod network;
-mod pack;
+pub(crate) mod pack;
 mod pool_shape;
 pub(crate) mod pools;
 pub(crate) mod profile;

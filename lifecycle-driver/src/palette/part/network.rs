@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use lifecycle_core::spec::{CloudAccount, ClusterDocument, NetworkDocument};
 use palette_client::PackLayer;
 
+use super::pack::of_layer;
 use super::sources::Sources;
 use crate::document;
 
@@ -44,10 +45,7 @@ pub(super) fn describe(sources: &Sources<'_>, now: &mut ClusterDocument) {
 
 /// Those of pods and of services, by the values of the Kubernetes pack.
 pub(crate) fn ranges(sources: &Sources<'_>) -> NetworkDocument {
-    let profiles = sources.present.profiles.iter();
-    let mut packs = profiles.flat_map(|profile| &profile.packs);
-    let kubernetes = packs.find(|pack| pack.layer == Some(PackLayer::Kubernetes));
-    let values = kubernetes
+    let values = of_layer(sources.present.packs(), &PackLayer::Kubernetes)
         .and_then(|pack| document::read_tree(&pack.values).ok())
         .map(|tree| tree.to_json())
         .unwrap_or_default();

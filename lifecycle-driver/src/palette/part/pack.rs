@@ -1,6 +1,7 @@
-//! Whose nodes a change of a pack replaces.
+//! What packs bring, and whose nodes a change of one replaces.
 
-use lifecycle_core::spec::worker_pack_values;
+use lifecycle_core::Version;
+use lifecycle_core::spec::{ClusterProfile as ProfileDocument, worker_pack_values};
 use palette_client::{Pack, PackLayer};
 
 use crate::palette::changes::Replaces;
@@ -22,12 +23,34 @@ pub(super) fn of_values(pack: &Pack, before: &str, after: &str) -> Replaces {
     of_pack(pack)
 }
 
-pub(super) fn version(pack: &Pack) -> &str {
+pub(crate) fn version(pack: &Pack) -> &str {
     if pack.tag.is_empty() {
         &pack.version
     } else {
         &pack.tag
     }
+}
+
+/// The first of these packs that is of this layer.
+pub(crate) fn of_layer<'p>(
+    packs: impl IntoIterator<Item = &'p Pack>,
+    layer: &PackLayer,
+) -> Option<&'p Pack> {
+    let mut packs = packs.into_iter();
+    packs.find(|pack| pack.layer.as_ref() == Some(layer))
+}
+
+/// The version of Kubernetes that these packs bring.
+pub(crate) fn kubernetes_version<'p>(packs: impl IntoIterator<Item = &'p Pack>) -> Option<Version> {
+    let pack = of_layer(packs, &PackLayer::Kubernetes)?;
+    pack.version.parse().ok().or_else(|| pack.tag.parse().ok())
+}
+
+/// The values that a document gives a pack, or else those that it has in its profile.
+pub(super) fn wanted_values<'a>(pack: &'a Pack, wanted: Option<&'a ProfileDocument>) -> &'a str {
+    let mut overrides = wanted.into_iter().flat_map(|wanted| &wanted.packs);
+    let own = overrides.find(|own| own.name == pack.name);
+    own.map_or(&pack.values, |own| &own.values)
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use crate::look::{Look, NodeSeen};
 use crate::operation::Reporter;
 use crate::palette::changes::{Changes, Replaces, Step};
 use crate::palette::clusters::Present;
+use crate::palette::planned_update::PlannedUpdate;
 use crate::{Change, Driver, Edit, Problem};
 
 pub(crate) use super::pool_shape::{
@@ -98,7 +99,7 @@ fn compare_those(compared: &Compared<'_>, are_skipping: bool, changes: &mut Chan
             let hint = "leave its size, or create another cluster";
             changes.problems.push(problem.hint(hint));
         }
-        if now.is_none() {
+        let Some(now) = now else {
             let size = pool.size;
             changes.steps.push(Step {
                 call: Call::Pool(Box::new(pool)),
@@ -107,7 +108,7 @@ fn compare_those(compared: &Compared<'_>, are_skipping: bool, changes: &mut Chan
                 is_sure: true,
             });
             continue;
-        }
+        };
         let fields = compared.fields.iter();
         let fields = fields.filter_map(|field| Some((field.path.strip_prefix(&place)?, field)));
         let fields = fields.map(|(field, differing)| {
@@ -118,23 +119,21 @@ fn compare_those(compared: &Compared<'_>, are_skipping: bool, changes: &mut Chan
         if fields.is_empty() {
             continue;
         }
-        if let Some(now) = now {
-            let (going, unknown) = chosen(&pool, now.size, pool.size, compared.sources.look);
-            if !going.is_empty() {
-                let names: Vec<&str> = going.iter().map(|node| node.name.as_str()).collect();
-                fields.push(format!("without {}", names.join(", ")));
-            }
-            if !unknown.is_empty() {
-                let message = format!(
-                    "{name} has no node {}: Palette chooses which one goes",
-                    unknown.join(", ")
-                );
-                changes.warn(
-                    &format!("{place}remove_first"),
-                    message,
-                    "name nodes of this pool by their host names",
-                );
-            }
+        let (going, unknown) = chosen(&pool, now.size, pool.size, compared.sources.look);
+        if !going.is_empty() {
+            let names: Vec<&str> = going.iter().map(|node| node.name.as_str()).collect();
+            fields.push(format!("without {}", names.join(", ")));
+        }
+        if !unknown.is_empty() {
+            let message = format!(
+                "{name} has no node {}: Palette chooses which one goes",
+                unknown.join(", ")
+            );
+            changes.warn(
+                &format!("{place}remove_first"),
+                message,
+                "name nodes of this pool by their host names",
+            );
         }
         let other_machines =
             compared.rebuilds(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
@@ -279,12 +278,12 @@ pub(super) async fn send(sending: &Sending<'_>, pool: &PoolShape) -> Result<(), 
 /// Removes pools that nothing needs any more.
 pub(crate) async fn remove(
     driver: &Driver,
-    config_uid: &str,
-    pools: &[String],
+    planned_update: &PlannedUpdate,
     permit: Permit,
     report: &Reporter,
 ) -> Result<(), Error> {
-    for pool in pools {
+    let config_uid = &planned_update.present.config_uid;
+    for pool in &planned_update.changes.removed() {
         report.begin(format!("removing the pool {pool}")).await;
         let pool = driver.palette.node_pool(config_uid, pool);
         permit.delete_pool(&pool).await?;

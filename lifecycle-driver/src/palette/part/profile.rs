@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::call::Call;
 use super::compared::Compared;
 use super::exchange::attached;
-use super::pack::{of_pack, of_values, version};
+use super::pack::{of_layer, of_pack, of_values, version, wanted_values};
 use super::sending::Sending;
 use super::sources::Sources;
 use super::variables::{is_in_nodes, variables};
@@ -27,10 +27,7 @@ const ASKS_WITHIN_MS: Millis = 30_000;
 
 /// Profile and Kubernetes stay as wanted: they are compared pack by pack. The image is the one that is wanted if the OS pack is known to bring it.
 pub(super) fn describe(sources: &Sources<'_>, now: &mut ClusterDocument) {
-    let os = sources.profile.and_then(|profile| {
-        let mut packs = packs(profile).iter();
-        packs.find(|pack| pack.layer == Some(PackLayer::Os))
-    });
+    let os = of_layer(sources.profile.into_iter().flat_map(packs), &PackLayer::Os);
     now.image = now
         .image
         .take()
@@ -93,11 +90,7 @@ fn difference(
 ) -> Option<Exchange> {
     let to = format!("{} {}", wanted.metadata.name, wanted.spec.version);
     let packs = packs(wanted);
-    let overrides = document
-        .cluster_profile
-        .as_ref()
-        .map(|profile| profile.packs.as_slice())
-        .unwrap_or_default();
+
     let Some(now) = attached(present, wanted) else {
         let new = packs.iter();
         return Some(Exchange {
@@ -112,8 +105,7 @@ fn difference(
     let mut differing = Vec::new();
     let mut replaces = Replaces::Nothing;
     for pack in packs {
-        let over = overrides.iter().find(|over| over.name == pack.name);
-        let values = over.map_or(pack.values.as_str(), |over| over.values.as_str());
+        let values = wanted_values(pack, document.cluster_profile.as_ref());
         let (difference, nodes) = match now.packs.iter().find(|other| other.name == pack.name) {
             None => (
                 format!("new {} {}", pack.name, version(pack)),
@@ -190,13 +182,6 @@ fn overrides(
     }
 }
 
-/// The version of Kubernetes that a profile brings.
-pub(crate) fn kubernetes_version(profile: &ClusterProfile) -> Option<Version> {
-    let mut packs = packs(profile).iter();
-    let pack = packs.find(|pack| pack.layer == Some(PackLayer::Kubernetes))?;
-    pack.version.parse().ok().or_else(|| pack.tag.parse().ok())
-}
-
 /// Whether the document gives back to the cluster what it had before the change that waits for an approval, for these reasons.
 pub(crate) fn takes_back(
     reasons: &[RepaveReason],
@@ -213,9 +198,7 @@ pub(crate) fn takes_back(
         else {
             return false;
         };
-        let mut overrides = wanted.into_iter().flat_map(|wanted| &wanted.packs);
-        let over = overrides.find(|over| over.name == pack.name);
-        let values = over.map_or(&pack.values, |over| &over.values);
+        let values = wanted_values(pack, wanted);
         let is_by_variable = after
             .is_some_and(|after| version(before) == version(after) && !is_by_values(before, after));
         !is_by_variable
@@ -241,8 +224,8 @@ pub(crate) fn waiting(reasons: &[RepaveReason]) -> (Replaces, Option<Version>) {
             }
             _ => Replaces::Updated,
         });
-    let mut before = packs.filter_map(|pack| pack.current.as_ref());
-    let kubernetes = before.find(|pack| pack.layer == Some(PackLayer::Kubernetes));
+    let before = packs.filter_map(|pack| pack.current.as_ref());
+    let kubernetes = of_layer(before, &PackLayer::Kubernetes);
     (
         replaces.max().unwrap_or(Replaces::Updated),
         kubernetes.and_then(|pack| version(pack).parse().ok()),
@@ -259,11 +242,8 @@ pub(super) async fn send(sending: &Sending<'_>) -> Result<(), Error> {
     sending
         .begin(format!("changing the profile to {name} {version}"))
         .await;
-    match sending
-        .permit
-        .update_profiles(&sending.cluster(), &options)
-        .await
-    {
+    let cluster = sending.cluster();
+    match sending.permit.update_profiles(&cluster, &options).await {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
             let present = sending.driver.present(planned_update.uid()).await?;
             let mut attached = present.profiles.iter();
@@ -281,15 +261,9 @@ pub(super) async fn send(sending: &Sending<'_>) -> Result<(), Error> {
 /// Waits until the cluster's agent has what was changed, and Palette asks for an approval if it replaces nodes: before that, the cluster looks as if nothing
 /// were to be done. What waits for an approval, or a cluster that does not run, is left to whoever watches it.
 async fn downloaded(sending: &Sending<'_>) -> Result<(), Error> {
-    let Sending {
-        driver,
-        document,
-        planned_update,
-        report,
-        ..
-    } = sending;
-    let (name, start_ms) = (&document.name, driver.now_ms());
-    let mut steps = planned_update.changes.steps.iter();
+    let (driver, report) = (sending.driver, sending.report);
+    let (name, start_ms) = (&sending.document.name, driver.now_ms());
+    let mut steps = sending.planned_update.changes.steps.iter();
     let replaces_nodes =
         steps.any(|step| step.call == Call::Profile && step.replaces != Replaces::Nothing);
     let look = async || {

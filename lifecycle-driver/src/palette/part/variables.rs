@@ -1,7 +1,6 @@
 //! The variables of a cluster's profile.
 
 use lifecycle_core::Code;
-use lifecycle_core::spec::PackOverride;
 use palette_client::ProfileValuesOptions;
 use palette_client::Variable as VariableOptions;
 use sdk_transport::Error;
@@ -10,7 +9,7 @@ use serde_json::Value;
 use super::answer::{answer, text};
 use super::compared::Compared;
 use super::details::Variable;
-use super::pack::of_pack;
+use super::pack::{of_pack, wanted_values};
 use super::sending::Sending;
 use crate::Problem;
 use crate::facts::known_names;
@@ -46,14 +45,10 @@ pub(super) async fn read_variables(
 
 /// Whether a variable stands in the values of a pack that nodes are made from.
 pub(super) fn is_in_nodes(compared: &Compared<'_>, name: &str) -> bool {
-    let overrides = compared.document.cluster_profile.iter();
-    let overrides: Vec<&PackOverride> = overrides.flat_map(|profile| &profile.packs).collect();
+    let wanted = compared.document.cluster_profile.as_ref();
     let packs = compared.sources.profile.into_iter().flat_map(packs);
     let mut packs = packs.filter(|pack| of_pack(pack) != Replaces::Nothing);
-    packs.any(|pack| {
-        let over = overrides.iter().find(|over| over.name == pack.name);
-        names_variable(over.map_or(&pack.values, |over| &over.values), name)
-    })
+    packs.any(|pack| names_variable(wanted_values(pack, wanted), name))
 }
 
 /// Whether a text has `{{.spectro.var.NAME}}` in it.

@@ -8,6 +8,7 @@ use palette_client::{ClusterProfile, Pack, PackLayer};
 use crate::facts::known_names;
 use crate::palette::facts::PaletteFacts;
 use crate::palette::facts::{BackupLocation, ProfileFound, accepted};
+use crate::palette::part::pack::{of_layer, version};
 use crate::preflight::{Check, CheckName};
 use crate::{Driver, Problem};
 
@@ -213,7 +214,7 @@ fn profile(document: &ClusterDocument, facts: &PaletteFacts, variables: Vec<Prob
     let packs = packs(profile);
     let mut problems = profile_misfits(document, profile);
     problems.extend(variables);
-    let os = packs.iter().find(|pack| pack.layer == Some(PackLayer::Os));
+    let os = of_layer(packs, &PackLayer::Os);
     if let (Some(image), Some(pack)) = (&document.image, os)
         && let (Some(wanted), Some(theirs)) = (ubuntu_release(image), pack_release(pack))
         && wanted != theirs
@@ -228,26 +229,10 @@ fn profile(document: &ClusterDocument, facts: &PaletteFacts, variables: Vec<Prob
                 .into_warning(),
         );
     }
-    let layers: Vec<String> = packs
-        .iter()
-        .map(|pack| {
-            format!(
-                "{} {}",
-                pack.name,
-                if pack.tag.is_empty() {
-                    &pack.version
-                } else {
-                    &pack.tag
-                }
-            )
-        })
-        .collect();
-    let summary = format!(
-        "{} {}: {}",
-        profile.metadata.name,
-        profile.spec.version,
-        layers.join(", ")
-    );
+    let layer = |pack: &Pack| format!("{} {}", pack.name, version(pack));
+    let layers: Vec<String> = packs.iter().map(layer).collect();
+    let (name, layers) = (&profile.metadata.name, layers.join(", "));
+    let summary = format!("{name} {}: {layers}", profile.spec.version);
     Check::new(NAME, summary, problems)
 }
 
@@ -273,9 +258,7 @@ pub(crate) fn profile_misfits(
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
     }
-    let kubernetes = packs
-        .iter()
-        .find(|pack| pack.layer == Some(PackLayer::Kubernetes));
+    let kubernetes = of_layer(packs, &PackLayer::Kubernetes);
     let unfit = |message: &str, hint: &str| {
         Problem::new(Code::Invalid, "/cluster_profile", message).hint(hint)
     };
