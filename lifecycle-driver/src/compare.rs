@@ -23,13 +23,13 @@ pub struct Figures {
 }
 
 impl Figures {
-    /// A figure that each pool has.
-    fn by_pool(&self, figure: Figure) -> &BTreeMap<String, u32> {
-        match figure {
-            Figure::PeakMachines => &self.peak_machines,
-            Figure::MinAvailable => &self.min_available,
-            _ => &self.new_nodes,
-        }
+    /// The figures that each pool has.
+    fn by_pool(&self) -> [(Figure, &BTreeMap<String, u32>); 3] {
+        [
+            (Figure::PeakMachines, &self.peak_machines),
+            (Figure::MinAvailable, &self.min_available),
+            (Figure::NewNodes, &self.new_nodes),
+        ]
     }
 }
 
@@ -101,10 +101,11 @@ impl Recorder {
         let planned = planned(plan);
         let observed = self.figures.clone();
         let mut differences = Vec::new();
-        for figure in [Figure::PeakMachines, Figure::MinAvailable, Figure::NewNodes] {
+        let figures = planned.by_pool().into_iter().zip(observed.by_pool());
+        for ((figure, planned), (_, observed)) in figures {
             // A pool that the plan does not touch has no figures in it.
-            for (subject, &planned) in planned.by_pool(figure) {
-                let observed = observed.by_pool(figure).get(subject).copied().unwrap_or(0);
+            for (subject, &planned) in planned {
+                let observed = observed.get(subject).copied().unwrap_or(0);
                 if planned != observed {
                     differences.push(Difference {
                         figure,

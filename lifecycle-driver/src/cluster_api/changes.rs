@@ -199,7 +199,6 @@ pub(super) fn changes(
 ) -> Vec<Change> {
     let mut changes = Vec::new();
     let mut settings = BTreeSet::new();
-
     // A pool over several zones has several objects.
     let mut pools: BTreeMap<&str, Vec<&Pair>> = BTreeMap::new();
     for pair in pairs.iter().filter(|pair| !is_template(&pair.after)) {

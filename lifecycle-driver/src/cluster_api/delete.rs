@@ -52,7 +52,7 @@ impl ClusterApiDriver {
         name: &'a str,
     ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
         Box::pin(async move {
-            let (seen, cluster) = &self.there(name).await?;
+            let (seen, cluster) = &self.existing(name).await?;
             let before = self.look(seen, &Look::default()).await?;
             let held = before.held().map(|it| &*it.system_id).collect();
             let then = format!("{name} is not deleted");
@@ -70,7 +70,7 @@ impl ClusterApiDriver {
 
     async fn remove_cluster(&self, name: &str, report: &Reporter) -> Result<DeletedCluster, Error> {
         report.step(format!("looking at {name}"));
-        let (seen, cluster) = &self.there(name).await?;
+        let (seen, cluster) = &self.existing(name).await?;
         if cluster.leaving_since_ms().is_none() {
             self.may_delete(name, cluster, seen).await?;
         }

@@ -21,7 +21,7 @@ use crate::problem::refused_all;
 
 impl ClusterApiDriver {
     /// A cluster that exists: all of its objects, and the `Cluster` among them.
-    pub(super) async fn there(&self, name: &str) -> Result<(Observed, Object), Error> {
+    pub(super) async fn existing(&self, name: &str) -> Result<(Observed, Object), Error> {
         self.check_kinds().await?;
         let seen = self.observe(name).await?;
         if let Some(cluster) = seen.cluster.clone() {
@@ -41,7 +41,7 @@ impl ClusterApiDriver {
     /// [`NotFound`](ErrorKind::NotFound); [`Refused`](ErrorKind::Refused) for a cluster that a document cannot describe; those of the client.
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
         Box::pin(async move {
-            let (seen, cluster) = self.there(name).await?;
+            let (seen, cluster) = self.existing(name).await?;
             let infrastructure = (cluster.text("/spec/infrastructureRef/name"), &MAAS_CLUSTER);
             let named = seen.owners().flat_map(templates_of).chain([infrastructure]);
             let templates = try_join_all(named.map(|(name, kind)| self.get(kind, name)));
@@ -70,7 +70,7 @@ impl ClusterApiDriver {
     /// [`NotFound`](ErrorKind::NotFound); those of the two clients.
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
         Box::pin(async move {
-            let (seen, _) = self.there(name).await?;
+            let (seen, _) = self.existing(name).await?;
             for wait in seen.waits() {
                 warn(&wait.problem(seen.at_ms).to_string());
             }
@@ -86,7 +86,7 @@ impl ClusterApiDriver {
         Box::pin(async move {
             let secret = self.get(&SECRET, &format!("{name}-kubeconfig")).await?;
             let Some(secret) = secret else {
-                self.there(name).await?;
+                self.existing(name).await?;
                 let message = format!("{name} has no kubeconfig yet");
                 return Err(Error::new(ErrorKind::NotFound, message).with_hint(
                     "Cluster API writes it as soon as the address of the API server is known",

@@ -19,7 +19,7 @@ impl ClusterApiDriver {
     pub fn follow(&self, name: &str) -> Operation<()> {
         let (driver, name) = (self.clone(), name.to_owned());
         Operation::start(self.clock.clone(), |report| async move {
-            let (seen, _) = driver.there(&name).await?;
+            let (seen, _) = driver.existing(&name).await?;
             let there = driver.look(&seen, &Look::default()).await?;
             let mut following = Following(Watch::new(&driver, &name, there));
             // What is there is the first news.

@@ -367,6 +367,7 @@ pub(super) mod snapshots {
             )))
         };
     }
+
     pub(in crate::cluster_api) use snapshot;
 }
 

@@ -33,7 +33,7 @@ pub async fn check(
     match MaasFacts::gather(client, &document).await {
         Ok(facts) => {
             checks.push(key(&facts));
-            checks.extend(maas::names(&document, &facts));
+            checks.extend(maas::named_resources(&document, &facts));
             let now_ms = client.clock().now().as_millisecond();
             checks.push(machines(&document, &facts, now_ms));
         }
@@ -185,7 +185,6 @@ impl Group {
                 found.need,
                 found.missing()
             );
-
             let problem = Problem::new(Code::Capacity, format!("{}/size", self.path), message);
             return Some(
                 problem

@@ -113,11 +113,8 @@ impl ClusterApiDriver {
         cluster: &str,
         note: Option<&str>,
     ) -> Result<(), Error> {
-        let (operation, note) = (
-            "kubernetes.note_approval",
-            json!({APPROVED_ANNOTATION: note}),
-        );
-        self.set_annotations(operation, &CLUSTER, cluster, note)
+        let note = json!({APPROVED_ANNOTATION: note});
+        self.set_annotations("kubernetes.note_approval", &CLUSTER, cluster, note)
             .await
     }
 

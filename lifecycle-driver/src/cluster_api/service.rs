@@ -174,7 +174,6 @@ impl ClusterApiDriver {
         if object.annotation(key).is_some() && !is_held(object, key) {
             return Ok(());
         }
-
         let value = value.map(|value| format!("{OURS}{value}"));
         let change = json!({key: value});
         let noted = self.set_annotations("kubernetes.annotate", kind, object.name(), change);
@@ -192,7 +191,7 @@ impl ClusterManager for ClusterApiDriver {
     }
 
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
-        let (seen, _) = self.there(cluster).await?;
+        let (seen, _) = self.existing(cluster).await?;
         let (rules, unread_rules) = self.drain_rules().await?;
         Ok(ManagedWorkers {
             unread_rules,

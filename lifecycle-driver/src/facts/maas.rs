@@ -334,7 +334,6 @@ pub(crate) fn observed(machine: &maas_client::Machine) -> Machine {
             PowerState::Error => Power::Error,
             _ => Power::Unknown,
         },
-
         ..Machine::default()
     }
 }

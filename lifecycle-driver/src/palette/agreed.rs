@@ -82,7 +82,6 @@ impl Driver {
         &self,
         name: &str,
         uid: &str,
-
         look: &Look,
         account: Option<&Resource>,
     ) -> Agreement {

@@ -100,7 +100,11 @@ impl Driver {
                     {
                         continue;
                     }
-                    _ => {}
+                    ResourceKind::CloudAccount
+                    | ResourceKind::Gateway
+                    | ResourceKind::DnsName
+                    | ResourceKind::Object
+                    | ResourceKind::Machine => {}
                 }
                 exists.put(found);
             }

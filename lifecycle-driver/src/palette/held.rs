@@ -22,7 +22,6 @@ impl Held {
         self.status = status;
         self.returning |= taken_anew || lost || is_free(status) || is_being_released(status);
         // One on its way back that somebody uses is used by somebody else.
-
         is_free(status) || lost || (self.returning && is_in_use(status))
     }
 }

@@ -79,7 +79,7 @@ impl Driver {
             let mut preview = match found {
                 Some(found) if found.state == "Deleting" => ClusterPreview {
                     blockers: vec![Problem::of_error(&being_deleted(name))],
-                    ..ClusterPreview::empty(written.name())
+                    ..ClusterPreview::empty(name)
                 },
                 Some(found) => driver.preview_change(written, &found.uid).await?,
                 None => {

@@ -89,7 +89,6 @@ impl<'a> UpdateRollout<'a> {
         approval: Approval,
     ) -> Self {
         let look = &planned_update.look;
-
         let mut goal = UpdateGoal::new(look);
         goal.expect_sizes(&planned_update.target);
         goal.autoscaled.clone_from(&planned_update.autoscaled);
@@ -385,7 +384,6 @@ impl Backend for UpdateRollout<'_> {
             return Ok(Next::Done);
         }
         // What takes the place of a pool runs before the pool goes.
-
         let permit = self.permit(all)?;
         let all = Box::new(checked.planned_update);
         Ok(Next::Send(Step::RemovePools(all, permit)))

@@ -36,133 +36,6 @@ pub(super) fn may_pass(error: &Error) -> bool {
         )
 }
 
-impl PoolDriver {
-    /// Images that MAAS does not have: nothing begins then.
-    pub(super) async fn missing_images(&self, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
-        let known = images(&self.maas).await?;
-        let pools = file.document.pools.iter().enumerate();
-        let missing =
-            pools.filter(|(_, pool)| !known.iter().any(|image| image.is_called(&pool.image)));
-        let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
-        names.dedup();
-        let problems = missing.map(|(index, pool)| {
-            let path = format!("/pools/{index}/image");
-            let message = format!("MAAS has no image {}", pool.image);
-            let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
-            let problem = problem.hint(format!("there is: {}", names.join(", ")));
-            problem.located(&file.positions)
-        });
-        Ok(problems.collect())
-    }
-
-    /// The same document, as it is to be carried out on this region now.
-    pub(super) async fn as_in_region<'a>(
-        &self,
-        file: &'a PoolsFile,
-    ) -> Result<Cow<'a, PoolsFile>, Error> {
-        self.with_sizes(self.with_releases(file).await?).await
-    }
-
-    /// The same document, with the names of releases in place of numbers: `22.04` is what MAAS calls `jammy` on the machines.
-    async fn with_releases<'a>(&self, file: &'a PoolsFile) -> Result<Cow<'a, PoolsFile>, Error> {
-        let is_number = |pool: &MachinePool| {
-            let release = pool.image.rsplit('/').next().unwrap_or_default();
-            release.starts_with(|first: char| first.is_ascii_digit())
-        };
-        if !file.document.pools.iter().any(is_number) {
-            return Ok(Cow::Borrowed(file));
-        }
-        let known = images(&self.maas).await?;
-        let mut file = file.clone();
-        for pool in file
-            .document
-            .pools
-            .iter_mut()
-            .filter(|pool| is_number(pool))
-        {
-            if let Some(image) = known.iter().find(|image| image.is_called(&pool.image)) {
-                pool.image.clone_from(&image.name);
-            }
-        }
-        Ok(Cow::Owned(file))
-    }
-
-    /// Whether a machine was allocated although the answer was lost. Somebody else may have been faster, also a program with the same pools.
-    async fn is_taken(
-        &self,
-        system_id: &str,
-        agent_name: String,
-        error: &Error,
-    ) -> Result<bool, Error> {
-        if error.kind() != ErrorKind::OutcomeUnknown {
-            return Ok(false);
-        }
-        let filter = MachineFilter::new()
-            .system_id([system_id.to_owned()])
-            .agent_name([agent_name]);
-        let found = self.machines(&filter).await?;
-        let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE);
-        Ok(found.iter().any(|machine| !is_marked(machine)))
-    }
-
-    /// The machine as it is now, if it is still held for the same node as when it was seen: others use the same key of MAAS.
-    pub(super) async fn still_ours(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-    ) -> Result<Option<Machine>, Error> {
-        let system_id = &machine.system_id;
-        let now = if_found(self.maas.machine(system_id).get().await)?;
-        let Some(now) = now.filter(|now| is_same_node(machine, now)) else {
-            return Ok(None);
-        };
-        if now.workload_annotations.contains_key(NODE) {
-            return Ok(Some(now));
-        }
-        // Nothing is written on it: only its agent name tells, which MAAS never shows.
-        let filter = MachineFilter::new()
-            .system_id([system_id.clone()])
-            .agent_name([marks::agent_name(&seen.name)]);
-        Ok(self.machines(&filter).await?.into_iter().next())
-    }
-
-    /// Writes on a machine unless it has changed hands since it was seen. A locked one takes no notes, and is left as it is.
-    pub(super) async fn write(
-        &self,
-        seen: &Seen,
-        machine: &Machine,
-        marks: Vec<(&str, String)>,
-    ) -> Result<(), Error> {
-        match self.still_ours(seen, machine).await? {
-            Some(now) if !now.locked => self.mark(&machine.system_id, marks).await,
-            _ => Ok(()),
-        }
-    }
-
-    pub(super) async fn mark(
-        &self,
-        system_id: &str,
-        marks: Vec<(&str, String)>,
-    ) -> Result<(), Error> {
-        let marks = marks
-            .into_iter()
-            .map(|(key, value)| (key.to_owned(), value));
-        let machine = self.maas.machine(system_id);
-        machine
-            .set_workload_annotations(&marks.collect())
-            .await
-            .map(drop)
-    }
-
-    /// Takes all notes of pools off a machine that leaves them without a release.
-    pub(super) async fn remove_notes(&self, machine: &Machine) -> Result<(), Error> {
-        let keys = machine.workload_annotations.keys();
-        let ours = keys.filter(|key| key.starts_with(OURS));
-        let emptied = ours.map(|key| (&**key, String::new())).collect();
-        self.mark(&machine.system_id, emptied).await
-    }
-}
-
 impl Poll<'_> {
     /// Carries one action out under its guard, which was looked at before. What another machine or a later look may cure is told, not returned.
     pub(super) async fn act(&mut self, action: &Action) -> Result<(), Error> {
@@ -326,7 +199,7 @@ impl Poll<'_> {
         // Whoever hears that may take long, and somebody else the machine.
         let now = driver.still_ours(seen, machine).await?.filter(is_allocated);
         let Some(now) = now else { return Ok(()) };
-        driver.prepare(&now, template).await?;
+        self.prepare(&now, template).await?;
         let node = now.workload_annotations.get(NODE);
         let origin = Origin {
             node: node.cloned().unwrap_or_default(),
@@ -341,5 +214,132 @@ impl Poll<'_> {
         let started = driver.now_ms().to_string();
         let marks = vec![(REVISION, origin.revision), (STARTED, started)];
         driver.mark(&machine.system_id, marks).await
+    }
+}
+
+impl PoolDriver {
+    /// Images that MAAS does not have: nothing begins then.
+    pub(super) async fn missing_images(&self, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+        let known = images(&self.maas).await?;
+        let pools = file.document.pools.iter().enumerate();
+        let missing =
+            pools.filter(|(_, pool)| !known.iter().any(|image| image.is_called(&pool.image)));
+        let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
+        names.dedup();
+        let problems = missing.map(|(index, pool)| {
+            let path = format!("/pools/{index}/image");
+            let message = format!("MAAS has no image {}", pool.image);
+            let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
+            let problem = problem.hint(format!("there is: {}", names.join(", ")));
+            problem.located(&file.positions)
+        });
+        Ok(problems.collect())
+    }
+
+    /// The same document, as it is to be carried out on this region now.
+    pub(super) async fn as_in_region<'a>(
+        &self,
+        file: &'a PoolsFile,
+    ) -> Result<Cow<'a, PoolsFile>, Error> {
+        self.with_sizes(self.with_releases(file).await?).await
+    }
+
+    /// The same document, with the names of releases in place of numbers: `22.04` is what MAAS calls `jammy` on the machines.
+    async fn with_releases<'a>(&self, file: &'a PoolsFile) -> Result<Cow<'a, PoolsFile>, Error> {
+        let is_number = |pool: &MachinePool| {
+            let release = pool.image.rsplit('/').next().unwrap_or_default();
+            release.starts_with(|first: char| first.is_ascii_digit())
+        };
+        if !file.document.pools.iter().any(is_number) {
+            return Ok(Cow::Borrowed(file));
+        }
+        let known = images(&self.maas).await?;
+        let mut file = file.clone();
+        for pool in file
+            .document
+            .pools
+            .iter_mut()
+            .filter(|pool| is_number(pool))
+        {
+            if let Some(image) = known.iter().find(|image| image.is_called(&pool.image)) {
+                pool.image.clone_from(&image.name);
+            }
+        }
+        Ok(Cow::Owned(file))
+    }
+
+    /// Whether a machine was allocated although the answer was lost. Somebody else may have been faster, also a program with the same pools.
+    async fn is_taken(
+        &self,
+        system_id: &str,
+        agent_name: String,
+        error: &Error,
+    ) -> Result<bool, Error> {
+        if error.kind() != ErrorKind::OutcomeUnknown {
+            return Ok(false);
+        }
+        let filter = MachineFilter::new()
+            .system_id([system_id.to_owned()])
+            .agent_name([agent_name]);
+        let found = self.machines(&filter).await?;
+        let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE);
+        Ok(found.iter().any(|machine| !is_marked(machine)))
+    }
+
+    /// The machine as it is now, if it is still held for the same node as when it was seen: others use the same key of MAAS.
+    pub(super) async fn still_ours(
+        &self,
+        seen: &Seen,
+        machine: &Machine,
+    ) -> Result<Option<Machine>, Error> {
+        let system_id = &machine.system_id;
+        let now = if_found(self.maas.machine(system_id).get().await)?;
+        let Some(now) = now.filter(|now| is_same_node(machine, now)) else {
+            return Ok(None);
+        };
+        if now.workload_annotations.contains_key(NODE) {
+            return Ok(Some(now));
+        }
+        // Nothing is written on it: only its agent name tells, which MAAS never shows.
+        let filter = MachineFilter::new()
+            .system_id([system_id.clone()])
+            .agent_name([marks::agent_name(&seen.name)]);
+        Ok(self.machines(&filter).await?.into_iter().next())
+    }
+
+    /// Writes on a machine unless it has changed hands since it was seen. A locked one takes no notes, and is left as it is.
+    pub(super) async fn write(
+        &self,
+        seen: &Seen,
+        machine: &Machine,
+        marks: Vec<(&str, String)>,
+    ) -> Result<(), Error> {
+        match self.still_ours(seen, machine).await? {
+            Some(now) if !now.locked => self.mark(&machine.system_id, marks).await,
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) async fn mark(
+        &self,
+        system_id: &str,
+        marks: Vec<(&str, String)>,
+    ) -> Result<(), Error> {
+        let marks = marks
+            .into_iter()
+            .map(|(key, value)| (key.to_owned(), value));
+        let machine = self.maas.machine(system_id);
+        machine
+            .set_workload_annotations(&marks.collect())
+            .await
+            .map(drop)
+    }
+
+    /// Takes all notes of pools off a machine that leaves them without a release.
+    pub(super) async fn remove_notes(&self, machine: &Machine) -> Result<(), Error> {
+        let keys = machine.workload_annotations.keys();
+        let ours = keys.filter(|key| key.starts_with(OURS));
+        let emptied = ours.map(|key| (&**key, String::new())).collect();
+        self.mark(&machine.system_id, emptied).await
     }
 }

@@ -35,24 +35,6 @@ impl PoolDriver {
         self.check_repairs(document).await?;
         self.check_rights(document).await
     }
-
-    /// Right before its installation: nothing is written to its disks yet.
-    pub(super) async fn prepare(
-        &self,
-        machine: &Machine,
-        template: &Template,
-    ) -> Result<(), Error> {
-        // It has to come back to this pool.
-        if let Some(tag) = &template.member
-            && !machine.tag_names.contains(tag)
-        {
-            self.join(tag, &machine.system_id).await?;
-        }
-        match template.keeps() {
-            Some(keeps) => self.check_kept_disks(machine, keeps).await,
-            None => Ok(()),
-        }
-    }
 }
 
 impl Poll<'_> {
@@ -69,5 +51,23 @@ impl Poll<'_> {
         template: &Template,
     ) -> Result<bool, Error> {
         self.is_tested(machine, template).await
+    }
+
+    /// Right before its installation: nothing is written to its disks yet.
+    pub(super) async fn prepare(
+        &mut self,
+        machine: &Machine,
+        template: &Template,
+    ) -> Result<(), Error> {
+        // It has to come back to this pool.
+        if let Some(tag) = &template.member
+            && !machine.tag_names.contains(tag)
+        {
+            self.driver.join(tag, &machine.system_id).await?;
+        }
+        match template.keeps() {
+            Some(keeps) => self.driver.check_kept_disks(machine, keeps).await,
+            None => Ok(()),
+        }
     }
 }

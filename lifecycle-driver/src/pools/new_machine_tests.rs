@@ -118,19 +118,15 @@ impl Poll<'_> {
 
     /// Marks machines as broken that have failed before they were installed: nobody deploys them until somebody has marked them as fixed.
     pub(super) async fn set_failed_aside(&mut self) -> Result<(), Error> {
-        for (machine, _) in self.seen.ours().filter(|(machine, _)| has_failed(machine)) {
-            let Some(now) = self
-                .driver
-                .still_ours(self.seen, machine)
-                .await?
-                .filter(has_failed)
-            else {
+        let (driver, seen) = (self.driver, self.seen);
+        for machine in seen.held_machines().filter(|it| has_failed(it)) {
+            let Some(now) = driver.still_ours(seen, machine).await?.filter(has_failed) else {
                 continue;
             };
-            let why = self.driver.why_failed(&now).await?;
-            self.driver.gate().mark_broken(&now, &why).await?;
+            let why = driver.why_failed(&now).await?;
+            driver.gate().mark_broken(&now, &why).await?;
             self.kept.given_back.insert(now.system_id.clone());
-            self.driver.remove_notes(&now).await?;
+            driver.remove_notes(&now).await?;
             let message = format!(
                 "{} is marked as broken, and another machine is taken: {why}",
                 now.hostname

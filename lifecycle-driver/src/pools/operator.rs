@@ -338,13 +338,11 @@ impl Seen {
 
     /// Whether somebody has paused these pools.
     pub(super) fn check_pause(&self) -> Result<(), Error> {
-        let since = self.moments(PAUSED).next();
-        since.map_or(Ok(()), |since| {
-            Err(paused(
-                &self.name,
-                &format!(" since {}", moment_text(since)),
-            ))
-        })
+        let Some(since) = self.moments(PAUSED).next() else {
+            return Ok(());
+        };
+        let since = format!(" since {}", moment_text(since));
+        Err(paused(&self.name, &since))
     }
 }
 

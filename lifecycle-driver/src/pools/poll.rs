@@ -1,4 +1,4 @@
-//! One poll of pools, as those see it who act on it.
+//! One poll of pools. Whatever acts on machines after it is a method of [`Poll`], in the file of its subject.
 
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;

@@ -86,7 +86,6 @@ impl Poll<'_> {
     /// Gives a machine back. Nothing describes pools any more that are deleted, or gone from the document.
     pub(super) async fn give_away(
         &mut self,
-
         machine: &Machine,
         described: Option<(&Template, Erase)>,
     ) -> Result<(), Error> {

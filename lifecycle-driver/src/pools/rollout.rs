@@ -348,6 +348,7 @@ impl PoolDriver {
 impl Poll<'_> {
     /// Carries out what was decided; whether that was more than bookkeeping.
     async fn act_on(&mut self, decision: &Decision, world: &World) -> Result<bool, Error> {
+        let (seen, report) = (self.seen, self.report);
         let mut acted = false;
         for action in &decision.actions {
             if guard_holds(world, action).is_err() {
@@ -355,20 +356,16 @@ impl Poll<'_> {
             }
             if let Verb::Release { system_id, .. } = &action.verb {
                 // Another program prepares it, and gives it back itself.
-                if self
-                    .seen
-                    .is_let_go_by_other(system_id, self.kept.program(self.report))
-                {
+                if seen.is_let_go_by_other(system_id, self.kept.program(report)) {
                     acted = true;
                     continue;
                 }
-                if !self.kept.may_return(system_id, self.report.now_ms()) || !self.may_go(system_id)
-                {
+                if !self.kept.may_return(system_id, report.now_ms()) || !self.may_go(system_id) {
                     continue;
                 }
             }
-            if let Some(words) = self.seen.in_words(action) {
-                self.report.begin(words).await;
+            if let Some(words) = seen.in_words(action) {
+                report.begin(words).await;
                 self.kept.unagreed.has_acted();
                 acted = true;
             }

@@ -246,7 +246,7 @@ impl Seen {
         found.map(|(machine, _)| machine)
     }
 
-    /// The machine of a pool that an action installs, drains, switches on or gives back, or the free one that it takes.
+    /// The machine that an action takes, installs, drains, keeps, switches on or gives back.
     pub(super) fn target_of(&self, action: &Action) -> Option<&Machine> {
         match &action.verb {
             Verb::Allocate { system_id, .. }
@@ -264,10 +264,7 @@ impl Seen {
         let pools = self.ours().filter_map(|(_, owner)| owner.pool.as_ref());
         let pools: BTreeSet<&String> = pools.collect();
         let mut spec = ClusterSpec::new(&self.name);
-        spec.workers = pools
-            .iter()
-            .map(|pool| PoolSpec::worker(*pool, 0))
-            .collect();
+        spec.workers = pools.iter().map(|it| PoolSpec::worker(*it, 0)).collect();
         spec
     }
 

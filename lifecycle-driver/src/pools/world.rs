@@ -64,13 +64,11 @@ impl Seen {
             .filter_map(|(machine, owner)| self.node(machine, owner, kept));
         let left_over = self.workers.iter().flat_map(Workers::left_over);
         world.observed.nodes = nodes.chain(left_over).collect();
-
         let mut record: ClusterObs = kept.record.clone();
         // Without any machine nothing was begun, and a resource pool may have none.
         record.initialized = !self.machines.is_empty();
         record.provisioned_ms = record.provisioned_ms.or(self.moments(COMPLETE).min());
         world.observed.clusters.insert(spec.id.clone(), record);
-
         let spec = ClusterSpec {
             resumed_ms: self.moments(RESUMED).max(),
             ..spec

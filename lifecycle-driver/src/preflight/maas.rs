@@ -22,7 +22,7 @@ pub(crate) fn unasked() -> [Check; 4] {
 }
 
 /// Whether MAAS has the domain, the image, the zones and the resource pools that a document names.
-pub(crate) fn names(document: &ClusterDocument, facts: &MaasFacts) -> [Check; 3] {
+pub(crate) fn named_resources(document: &ClusterDocument, facts: &MaasFacts) -> [Check; 3] {
     [domain, image, placement].map(|check| check(document, facts))
 }
 
@@ -170,7 +170,6 @@ pub(crate) fn machines(
                 found.available,
                 found.returning
             );
-
             problems.push(
                 Problem::new(Code::Capacity, format!("{path}/size"), message)
                     .hint(shortage_hint(pool, found, facts))

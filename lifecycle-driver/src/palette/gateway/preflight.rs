@@ -57,10 +57,7 @@ impl Driver {
             match &mut maas {
                 Ok(facts) => {
                     checks.push(self.key(gateway, facts, existing));
-                    if let Some(Existing {
-                        size: now @ 1.., ..
-                    }) = existing
-                    {
+                    if let Some(now @ 1..) = existing.map(|it| it.size) {
                         placed.control_plane.size = gateway.size.saturating_sub(now);
                         // Its nodes and its endpoint have theirs.
                         for subnet in facts.subnets.iter_mut().flatten() {

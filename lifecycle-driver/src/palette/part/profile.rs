@@ -90,7 +90,6 @@ fn difference(
 ) -> Option<Exchange> {
     let to = format!("{} {}", wanted.metadata.name, wanted.spec.version);
     let packs = packs(wanted);
-
     let Some(now) = attached(present, wanted) else {
         let new = packs.iter();
         return Some(Exchange {

@@ -86,16 +86,11 @@ impl Driver {
             }
         }
         if let Ok(facts) = maas {
-            checks.extend(maas::names(document, facts));
-            let mut machines = maas::machines(document, facts, &self.policy, self.now_ms());
+            checks.extend(maas::named_resources(document, facts));
+            let machines = maas::machines(document, facts, &self.policy, self.now_ms());
             let known = facts.machines.as_deref().unwrap_or_default();
-            let taken = self.may_be_taken(document, known);
-            machines.problems.extend(taken);
-            checks.push(Check::new(
-                machines.name,
-                machines.summary,
-                machines.problems,
-            ));
+            let problems = [machines.problems, self.may_be_taken(document, known)].concat();
+            checks.push(Check::new(machines.name, machines.summary, problems));
         } else {
             checks.extend(maas::unasked());
         }

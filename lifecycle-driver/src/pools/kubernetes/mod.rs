@@ -282,11 +282,8 @@ impl Poll<'_> {
             match workers.empty(worker, is_forced).await? {
                 None => drop(self.kept.held_up.remove(id)),
                 Some(held_up) => {
-                    if self
-                        .kept
-                        .warned
-                        .insert(format!("{name}: {}", held_up.blocker))
-                    {
+                    let blocker = &held_up.blocker;
+                    if self.kept.warned.insert(format!("{name}: {blocker}")) {
                         report.step(format!("{name} is not drained yet: {}", held_up.in_words()));
                     }
                     self.kept.held_up.insert(id.clone(), held_up);

@@ -59,13 +59,12 @@ impl Workers {
             "lastTimestamp": now,
             "count": 1,
         });
-        let api = &self.api;
-        let call = api.call(
+        let call = self.api.call(
             "kubernetes.create_event",
             Method::POST,
             EVENTS,
             Some(&event),
         )?;
-        tolerate(&[ErrorKind::Forbidden], api.execute(&call).await).map(drop)
+        tolerate(&[ErrorKind::Forbidden], self.api.execute(&call).await).map(drop)
     }
 }

@@ -20,7 +20,6 @@ impl Poll<'_> {
     pub(super) async fn answer_requests(
         &mut self,
         care: &Care,
-
         found: &mut Unhealthy<'_>,
     ) -> Result<(), Error> {
         let (driver, seen, report) = (self.driver, self.seen, self.report);
@@ -108,7 +107,6 @@ impl Poll<'_> {
     fn why_refused(
         &self,
         care: &Care,
-
         machine: &Machine,
         found: &Unhealthy<'_>,
         is_replaced: bool,
@@ -151,7 +149,6 @@ impl Poll<'_> {
     pub(super) async fn answer(
         &mut self,
         label: &str,
-
         system_id: &str,
         failure: Option<&Error>,
     ) -> Result<(), Error> {

@@ -96,8 +96,7 @@ impl Poll<'_> {
             Some((Next::Step(step), _, tests)) => (step, tests),
             Some((Next::Replace, ..)) => {
                 if let Some(why) = driver.why_not_replaced(machine).await? {
-                    self.kept
-                        .tell_once(format!("{hostname} is left alone: {why}"), report);
+                    self.leave_alone(machine, &why);
                     return Ok(false);
                 }
                 let is_installed =
@@ -120,8 +119,7 @@ impl Poll<'_> {
             }
         };
         if let Some(why) = driver.why_not_repaired(seen, machine).await? {
-            self.kept
-                .tell_once(format!("{hostname} is left alone: {why}"), report);
+            self.leave_alone(machine, &why);
             self.kept.repairs.give_up(hostname, &why);
             return Ok(false);
         }
@@ -142,10 +140,15 @@ impl Poll<'_> {
         Ok(true)
     }
 
+    /// Says once why nothing is done with a server.
+    fn leave_alone(&mut self, machine: &Machine, why: &str) {
+        let words = format!("{} is left alone: {why}", machine.hostname);
+        self.kept.tell_once(words, self.report);
+    }
+
     /// Writes on a server what was tried with it. A cluster's has no notes that say whose it is.
     pub(super) async fn remember(
         &mut self,
-
         machine: &Machine,
         note: &RepairNote,
     ) -> Result<(), Error> {
@@ -161,7 +164,6 @@ impl Poll<'_> {
     /// Has another machine take the place of this one, which is marked as broken once it has left.
     pub(in crate::pools) async fn set_aside(
         &mut self,
-
         machine: &Machine,
         why: &str,
     ) -> Result<(), Error> {

@@ -25,7 +25,6 @@ pub(super) struct Silent<'s> {
     /// Somebody wants it repaired, whatever it answers.
     pub(super) is_named: bool,
     pub(super) is_silent: bool,
-
     pub(super) note: RepairNote,
 }
 
@@ -78,10 +77,10 @@ impl Unhealthy<'_> {
 impl<'s> Poll<'s> {
     /// Looks for the servers of a pool that do not answer, and notes since when.
     pub(super) async fn unhealthy(&mut self, care: &Care) -> Result<Unhealthy<'s>, Error> {
-        let (goal, seen) = (self.goal, self.seen);
+        let (goal, seen, report) = (self.goal, self.seen, self.report);
         let mut found = Unhealthy::default();
         for (machine, owner) in seen.ours() {
-            let notes = &machine.workload_annotations;
+            let (id, notes) = (&machine.system_id, &machine.workload_annotations);
             let is_in_use = notes.contains_key(JOINED) && !RETURNING.contains(&machine.status);
             if owner.pool.as_ref() != Some(&care.pool) {
                 continue;
@@ -89,20 +88,16 @@ impl<'s> Poll<'s> {
             if !is_in_use {
                 let why = format!("it is {}", machine.status_name);
                 self.kept.repairs.give_up(&machine.hostname, &why);
-                self.kept.repairs.installed_anew.remove(&machine.system_id);
+                self.kept.repairs.installed_anew.remove(id);
                 continue;
             }
             found.total += 1;
-            let is_left = !self.kept.repairs.is_at(&machine.system_id)
-                && repair_left(machine, seen.at_ms).is_some();
+            let is_left =
+                !self.kept.repairs.is_at(id) && repair_left(machine, seen.at_ms).is_some();
             let is_moving = notes.contains_key(LEAVING)
                 || notes.contains_key(REMOVED)
-                || self.kept.repairs.is_at(&machine.system_id)
-                || self
-                    .kept
-                    .repairs
-                    .to_be_marked
-                    .contains_key(&machine.system_id)
+                || self.kept.repairs.is_at(id)
+                || self.kept.repairs.to_be_marked.contains_key(id)
                 || is_under_way(notes);
             if is_moving && !is_left {
                 found.moving += 1;
@@ -114,7 +109,7 @@ impl<'s> Poll<'s> {
                 self.kept.repairs.give_up(&machine.hostname, why);
                 continue;
             }
-            let why = match seen.unready.get(&machine.system_id) {
+            let why = match seen.unready.get(id) {
                 Some(unready) => Some(unready.why.clone()),
                 None if !is_running(machine) || goal.document.is_none() => {
                     self.driver.why_unready(goal, seen, machine, owner).await
@@ -133,8 +128,7 @@ impl<'s> Poll<'s> {
             let Some(why) = why else {
                 self.kept.repairs.given_up.remove(&machine.hostname);
                 if note.since_ms.take().is_some() {
-                    self.report
-                        .step(format!("{} answers again", machine.hostname));
+                    report.step(format!("{} answers again", machine.hostname));
                     self.remember(machine, &note).await?;
                 }
                 continue;
@@ -154,7 +148,6 @@ impl<'s> Poll<'s> {
                 since_ms,
                 is_named,
                 is_silent,
-
                 note,
             });
         }

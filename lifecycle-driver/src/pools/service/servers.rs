@@ -178,14 +178,11 @@ impl PoolDriver {
             ids if ids.is_empty() => Vec::new(),
             ids => self.machines(&MachineFilter::new().system_id(ids)).await?,
         };
-        found
-            .workers
-            .retain(|worker| machines.iter().any(|it| it.system_id == worker.system_id));
+        let is_known = |system_id: &str| machines.iter().any(|it| it.system_id == system_id);
+        found.workers.retain(|worker| is_known(&worker.system_id));
         for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
-            let Some(place) = machines
-                .iter()
-                .position(|it| it.system_id == worker.system_id)
-            else {
+            let is_it = |it: &maas_client::Machine| it.system_id == worker.system_id;
+            let Some(place) = machines.iter().position(is_it) else {
                 continue;
             };
             let mut machine = machines.swap_remove(place);
