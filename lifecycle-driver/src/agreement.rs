@@ -163,6 +163,7 @@ impl Agreement {
     }
 
     /// The same for another purpose. What is deleted is named, so that its document makes no difference.
+    #[cfg(feature = "cluster-api-and-pools")]
     pub(crate) fn meant_to(self, purpose: Purpose) -> Self {
         let document = match purpose {
             Purpose::Delete => String::new(),
@@ -456,6 +457,7 @@ impl Bounds {
     ///
     /// # Errors
     /// As [`Bounds::permit`].
+    #[cfg(feature = "cluster-api-and-pools")]
     pub(crate) fn permit_asked(&self, name: &str) -> Result<Permit, Error> {
         match self.agreed {
             None => Ok(Permit(())),

@@ -12,13 +12,16 @@ mod fault;
 mod file;
 mod mistakes;
 mod rest;
+#[cfg(feature = "cluster-api-and-pools")]
 mod several;
 mod yaml;
 
 #[cfg(feature = "cluster-api-and-pools")]
 pub(crate) use self::several::texts;
 pub use self::{encoding::decode, file::ClusterFile};
-pub(crate) use encoding::{read_beside, read_file};
+#[cfg(feature = "cluster-api-and-pools")]
+pub(crate) use encoding::read_beside;
+pub(crate) use encoding::read_file;
 
 use std::fmt;
 

@@ -13,6 +13,7 @@ pub(crate) fn read_file(path: &Path) -> Result<(String, String), Error> {
 }
 
 /// The text of a file that a document names in a field: it lies in the folder of the document.
+#[cfg(feature = "cluster-api-and-pools")]
 pub(crate) fn read_beside(folder: &Path, name: &str, field: &str) -> Result<String, Error> {
     let (text, _) = read_file(&folder.join(name.trim())).map_err(|error| {
         let hint = error.hint().map(str::to_owned);

@@ -7,9 +7,8 @@ use sdk_transport::{Clock, Error};
 use super::Driver;
 use super::watch::Watch;
 use crate::backend::{Backend, Next, Then};
-use crate::follow::reconcile;
+use crate::follow::{reconcile, without_end};
 use crate::operation::Reporter;
-use crate::watch_options::without_end;
 use crate::{Look, Operation, WatchOptions};
 
 /// At rest a cluster is looked at once in so many pauses.

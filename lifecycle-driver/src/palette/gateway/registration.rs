@@ -9,9 +9,9 @@ use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
 
 use super::install::write_secret;
+use crate::follow::without_end;
 use crate::operation::Reporter;
 use crate::until::until;
-use crate::watch_options::without_end;
 use crate::{Driver, EventKind, Problem};
 
 /// How a manifest begins that was written for a gateway of this name.

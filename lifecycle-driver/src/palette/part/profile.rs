@@ -16,11 +16,11 @@ use super::sending::Sending;
 use super::sources::Sources;
 use super::variables::{is_in_nodes, variables};
 use crate::Change;
+use crate::follow::without_end;
 use crate::palette::changes::{Changes, Replaces, Step};
 use crate::palette::clusters::{Present, look_at};
 use crate::palette::preflight::{packs, profile_misfits, runs_image};
 use crate::until::until;
-use crate::watch_options::without_end;
 
 /// So long after a change of the profile Palette may still find that it replaces nodes.
 const ASKS_WITHIN_MS: Millis = 30_000;
