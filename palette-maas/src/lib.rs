@@ -11,7 +11,8 @@
 //! | `driver` | `driver` | `lifecycle-driver` | carries plans out and watches them |
 //! | `testbed` | `testbed` | `testbed` | simulated MAAS and Palette servers on loopback |
 //!
-//! All but `testbed` are on by default. [`Error`] and its codes are those of every client and of the driver.
+//! All but `testbed` are on by default. `maas-api`, `palette-api` and `driver-api` bring the same modules without `reqwest` and without a provider for
+//! TLS. [`Error`] and its codes are those of every client and of the driver.
 //!
 //! ```no_run
 //! # #[cfg(feature = "maas")]
@@ -39,11 +40,11 @@
 pub use cluster_api;
 #[cfg(feature = "lifecycle")]
 pub use lifecycle_core as lifecycle;
-#[cfg(feature = "driver")]
+#[cfg(feature = "driver-api")]
 pub use lifecycle_driver as driver;
-#[cfg(feature = "maas")]
+#[cfg(feature = "maas-api")]
 pub use maas_client as maas;
-#[cfg(feature = "palette")]
+#[cfg(feature = "palette-api")]
 pub use palette_client as palette;
 pub use sdk_transport::{
     Clock, Error, ErrorKind, List, Patch, RetryPolicy, Secret, TlsOptions, WaitOptions,

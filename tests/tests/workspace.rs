@@ -160,6 +160,25 @@ fn crates_depend_only_on_those_below_them() {
     }
 }
 
+/// Compiling each choice of features takes minutes; `make prove` does that.
+#[test]
+fn each_feature_that_brings_a_crate_shows_its_module() {
+    let metadata = metadata();
+    let packages = metadata.workspace_packages();
+    let whole = packages.iter().find(|it| it.name == "palette-maas");
+    let source = fs::read_to_string(root().join("palette-maas/src/lib.rs")).unwrap();
+    let mut checked = 0;
+    for (feature, brings) in &whole.unwrap().features {
+        for name in brings.iter().filter_map(|it| it.strip_prefix("dep:")) {
+            let name = name.replace('-', "_");
+            let shown = format!("#[cfg(feature = \"{feature}\")]\npub use {name}");
+            assert!(source.contains(&shown), "`{feature}` does not show {name}");
+            checked += 1;
+        }
+    }
+    assert_eq!(checked, 6);
+}
+
 /// What the driver's back ends have in common knows none of them, and none knows another one. These files bring them together.
 const ABOVE_BACK_ENDS: &[&str] = &["any", "lib.rs", "manifests.rs", "plain", "plain.rs"];
 
