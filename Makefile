@@ -27,7 +27,7 @@ lint: ## Format and lints.
 rust: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 
 rust: lint ## The Rust tests, and whether what is generated is current.
-	cargo test --locked --quiet --no-fail-fast --workspace --tests
+	cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace --tests
 	tests/targets.sh
 
 python: ## pytest, the examples, mypy, stubtest and pyright.
@@ -67,7 +67,7 @@ cluster-api: ## Clusters through Cluster API's real controllers. Needs Go 1.25 o
 	cargo test --locked -p lifecycle-driver --test it -- --ignored --nocapture cluster_api
 
 docs: lint ## The examples in the documentation of the crates, and its pages without warnings, in target/doc.
-	RUSTDOC=tests/rustdoc.sh cargo test --locked --quiet --workspace --doc
+	RUSTDOC=tests/rustdoc.sh cargo --config tests/optimised.toml test --locked --quiet --workspace --doc
 
 packages: ## Everything that is published, for this machine: packed, installed, run, and measured, in target/packages. PLATFORM=linux-arm64 packs for another one.
 	bash tests/packages.sh
