@@ -89,10 +89,13 @@ impl<'v> Lookup<'v> {
         let name = name.unwrap_or_default();
         let found = find(self.objects, kind, name);
         if found.is_none() {
-            let message = format!(
-                "{} refers to {kind} {name}, which is not there",
-                called(from)
-            );
+            let message = match name {
+                "" => format!("{} names no {kind}", called(from)),
+                name => format!(
+                    "{} refers to {kind} {name}, which is not there",
+                    called(from)
+                ),
+            };
             let hint = "give all manifests of the cluster at once";
             self.missing
                 .push(Finding::new(Code::NotFound, "", message).hint(hint));

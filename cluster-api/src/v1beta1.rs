@@ -38,7 +38,7 @@ pub(crate) fn current(object: &Value) -> Value {
     object
 }
 
-/// References name a group without a version.
+/// References name a group without a version, a kind and a name, and nothing else.
 fn references(value: &mut Value) {
     match value {
         Value::Object(fields) => {
@@ -48,7 +48,7 @@ fn references(value: &mut Value) {
                     (name.ends_with("Ref"), version, field.as_object_mut())
                 {
                     let group = version.split('/').next().unwrap_or_default();
-                    reference.remove("apiVersion");
+                    reference.retain(|part, _| part == "kind" || part == "name");
                     reference.insert("apiGroup".to_owned(), group.into());
                 }
                 references(field);

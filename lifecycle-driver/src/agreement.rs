@@ -12,7 +12,7 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use crate::look::count;
-use crate::{NodeSeen, ResourceKind};
+use crate::{NodeSeen, Problem, ResourceKind};
 
 /// The code of the error with which an operation ends that would need more than was agreed to.
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
@@ -372,17 +372,38 @@ impl Bounds {
         if let Some(agreed) = &self.agreed {
             agreed.check(needed)?;
         }
+        let excess = self.excess(needed, in_use, of_document, "nothing was changed");
+        excess.map_or(Ok(()), Err)
+    }
+
+    /// What a preview says of an operation that the limit would refuse. Its plan holds all the same: the call can raise the limit.
+    pub(crate) fn warning(
+        &self,
+        needed: Option<&Agreement>,
+        in_use: u32,
+        of_document: Option<Pct>,
+    ) -> Option<Problem> {
+        let excess = self.excess(needed?, in_use, of_document, "it will be refused")?;
+        Some(Problem::of_error(&excess).into_warning())
+    }
+
+    fn excess(
+        &self,
+        needed: &Agreement,
+        in_use: u32,
+        of_document: Option<Pct>,
+        then: &str,
+    ) -> Option<Error> {
         let (name, lost) = (&needed.name, needed.machines_lost());
-        match self.max_lost.or(of_document) {
-            Some(limit) if lost > limit.down(in_use) => {
-                let message = format!(
-                    "{name} would lose {lost} of {in_use} machines in use, and `max_lost` allows {limit}; nothing was changed"
-                );
-                let error = Error::refused(TOO_MANY_LOST, message);
-                Err(error.with_hint("if that is meant, raise `max_lost` for this call"))
-            }
-            _ => Ok(()),
-        }
+        let limit = self
+            .max_lost
+            .or(of_document)
+            .filter(|limit| lost > limit.down(in_use))?;
+        let message = format!(
+            "{name} would lose {lost} of {in_use} machines in use, and `max_lost` allows {limit}; {then}"
+        );
+        let error = Error::refused(TOO_MANY_LOST, message);
+        Some(error.with_hint("if that is meant, raise `max_lost` for this call"))
     }
 }
 
@@ -448,9 +469,26 @@ impl Bounds {
         }
     }
 
-    /// For what an earlier deletion has left, which nothing uses any more.
-    pub(crate) fn permit_rest(&self) -> Permit {
+    /// For templates that no machine uses any more.
+    #[cfg(feature = "cluster-api-and-pools")]
+    pub(crate) fn permit_unused(&self) -> Permit {
         Permit(())
+    }
+
+    /// For what an earlier deletion has left. The agreement to that deletion holds, although its cluster is gone.
+    ///
+    /// # Errors
+    /// As [`Bounds::check`] and [`Bounds::permit`].
+    pub(crate) fn permit_rest(&self, needed: &Agreement) -> Result<Permit, Error> {
+        self.check(needed, 0, None)?;
+        let uid = self.agreed.as_ref().and_then(|agreed| agreed.uid.clone());
+        self.permit(
+            &Agreement {
+                uid,
+                ..needed.clone()
+            },
+            None,
+        )
     }
 
     /// For a server that somebody else asks for by a label: a plan has none of these.

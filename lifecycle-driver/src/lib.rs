@@ -86,13 +86,15 @@ pub use difference::{Difference, Figure};
 pub use document::ClusterFile;
 pub use edits::{EDITS, Edit};
 pub use event::{Event, EventKind};
-pub use facts::vm_hosts::VM_HOST_IN_USE;
+pub use facts::guests::VM_HOST_IN_USE;
 pub use holder::Holder;
 pub use look::{ConditionSeen, Look, MachineSeen, NodeSeen};
 pub use maintenance::IN_MAINTENANCE;
 pub use operation::{Left, Operation};
 pub use palette::gateway;
 pub use palette::{CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster};
+#[cfg(feature = "cluster-api-and-pools")]
+pub use pools::{PoolDriver, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use preview::{ClusterPreview, Unfinished};
 pub use problem::Problem;

@@ -240,7 +240,7 @@ fn what_is_no_whole_cluster_is_refused() {
 /// As Cluster API's own conversion has it: `internal/api` of v1.13.
 #[test]
 fn manifests_in_v1beta1_mean_what_they_meant() {
-    let reference = |group: &str, kind: &str, name: &str| json!({"apiVersion": format!("{group}.cluster.x-k8s.io/v1beta1"), "kind": kind, "name": name});
+    let reference = |group: &str, kind: &str, name: &str| json!({"apiVersion": format!("{group}.cluster.x-k8s.io/v1beta1"), "kind": kind, "name": name, "namespace": "default"});
     let node =
         json!({"name": "{{ v1.local_hostname }}", "kubeletExtraArgs": {"node-labels": "tier=gpu"}});
     let machines = |name: &str| {
@@ -301,6 +301,16 @@ fn manifests_in_v1beta1_mean_what_they_meant() {
             pool.max_parallel
         ),
         (3600, 30, 2)
+    );
+    // v1beta2 refuses a namespace in a reference.
+    let again = cluster_api::manifests(&read, &Options::default().earlier(given)).unwrap();
+    let again = again
+        .objects
+        .iter()
+        .find(|it| it["kind"] == "MachineDeployment");
+    assert_eq!(
+        again.unwrap()["spec"]["template"]["spec"]["infrastructureRef"],
+        json!({"apiGroup": "infrastructure.cluster.x-k8s.io", "kind": "MaasMachineTemplate", "name": "md"})
     );
     // Nobody asked for health checks, and none are written.
     let written = cluster_api::manifests(&read, &Options::default()).unwrap();

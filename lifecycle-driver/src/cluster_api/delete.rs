@@ -14,7 +14,7 @@ use super::server::MANAGER;
 use super::watch::{Watch, machine};
 use crate::agreement::Permit;
 use crate::delete::{Deletion, Leaving, machines_left, names_left};
-use crate::facts::vm_hosts::check_guests;
+use crate::facts::guests::check_guests;
 use crate::look::Look;
 use crate::operation::{Operation, Reporter};
 use crate::taken_machines::TakenMachines;

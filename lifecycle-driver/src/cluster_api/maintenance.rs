@@ -1,4 +1,4 @@
-//! Machines in maintenance. Cluster API knows of none: it gives those back whose nodes go.
+//! What stands against giving a server back. Cluster API knows neither of maintenance nor of the guests of a VM host.
 
 use std::collections::BTreeSet;
 
@@ -8,6 +8,7 @@ use sdk_transport::Error;
 use super::ClusterApiDriver;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
+use crate::facts::guests::Guests;
 use crate::look::count;
 use crate::maintenance::{IN_MAINTENANCE, in_maintenance, refusal};
 use crate::{Change, Problem};
@@ -35,28 +36,35 @@ impl ClusterApiDriver {
         refusal(hostnames.collect(), then)
     }
 
-    /// Why a change cannot begin: a node would go, or might, on whose machine somebody works.
+    /// What is to be said of the servers that would go with a change, or might: somebody works on one, or virtual machines run on it.
     ///
     /// # Errors
     /// Those of the client.
-    pub(super) async fn kept_by_maintenance(
+    pub(super) async fn of_servers_that_go(
         &self,
         document: &ClusterDocument,
         work: &Work,
-    ) -> Result<Option<Problem>, Error> {
+    ) -> Result<Vec<Problem>, Error> {
         let seen = &work.seen;
         let shrinking = shrinking(document, work);
-        let machines = seen.machines.iter().filter(|machine| {
+        let (mut going, mut leaving) = (BTreeSet::new(), BTreeSet::new());
+        for machine in &seen.machines {
             let is_named = work.leaving.iter().any(|it| it.machine == machine.name());
-            work.replaces(&seen.node(machine)) || is_named || shrinking.contains(pool_of(machine))
-        });
-        let ids = machines.filter_map(|machine| seen.maas_machine(machine));
-        let ids = ids.map(|of_maas| of_maas.text("/spec/systemID")).collect();
-        let then = "Cluster API would give it back";
-        match self.check_maintenance(seen, &ids, then).await {
-            Err(error) if error.code() == IN_MAINTENANCE => Ok(Some(Problem::of_error(&error))),
-            checked => checked.map(|()| None),
+            let leaves = is_named || shrinking.contains(pool_of(machine));
+            let goes = leaves || work.replaces(&seen.node(machine));
+            let id = seen.maas_machine(machine).filter(|_| goes);
+            let id = id.map(|of_maas| of_maas.text("/spec/systemID"));
+            going.extend(id);
+            leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
         }
+        let then = "Cluster API would give it back";
+        let worked_on = match self.check_maintenance(seen, &going, then).await {
+            Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::of_error(&error)),
+            checked => checked.map(|()| None)?,
+        };
+        let guests = Guests::on(&self.maas, &going).await?;
+        let guests = guests.of_change(leaving, going);
+        Ok(worked_on.into_iter().chain(guests).collect())
     }
 }
 

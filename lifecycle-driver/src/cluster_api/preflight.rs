@@ -8,8 +8,8 @@ use lifecycle_core::{
     World, check_capacity,
 };
 
-use crate::facts::MaasFacts;
 use crate::facts::vm_hosts::is_virtual;
+use crate::facts::{MaasFacts, in_memory};
 use crate::preflight::vm_hosts::no_room;
 use crate::preflight::{maas, no_entry};
 use crate::{Check, CheckName, Preflight, Problem};
@@ -135,6 +135,16 @@ fn machines(document: &ClusterDocument, facts: &MaasFacts, now_ms: i64) -> Check
         .filter_map(|(group, found)| group.shortage(found, facts))
         .collect();
     problems.extend(maas::not_chosen_by(document, machines));
+    let control_plane = &document.control_plane;
+    let pools = document
+        .workers
+        .iter()
+        .map(|pool| (&pool.name, pool.in_memory));
+    let mut pools = pools.chain([(&control_plane.name, control_plane.in_memory)]);
+    let from_memory = pools.find(|(_, in_memory)| *in_memory);
+    let too_old = from_memory.and_then(|(pool, _)| in_memory::check(&facts.version, pool).err());
+    problems.extend(too_old.as_ref().map(Problem::of_error));
+    problems.extend(maas::unfit(facts));
     let unseen = machines.iter().filter(|machine| {
         machine.power == Power::Unknown
             && machine.status == MachineStatus::Ready

@@ -83,6 +83,11 @@ impl ClusterApiDriver {
             preview.blockers = work.blockers;
             preview.warnings.extend(work.warnings);
             preview.warnings.extend(work.detour);
+            let needed = preview.agreement.as_ref();
+            let too_many = self
+                .bounds
+                .warning(needed, preview.in_use, document.max_lost);
+            preview.warnings.extend(too_many);
             preview.warn_of_return(document, &work.seen.nodes());
             Ok(preview)
         })

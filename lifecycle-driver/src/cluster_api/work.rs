@@ -152,8 +152,12 @@ impl ClusterApiDriver {
                 it.tell(&mut answer.changes);
             }
         }
-        let kept = self.kept_by_maintenance(&document, &answer).await?;
-        answer.blockers.extend(kept);
+        for problem in self.of_servers_that_go(&document, &answer).await? {
+            match problem.is_error() {
+                true => answer.blockers.push(problem),
+                false => answer.warnings.push(problem),
+            }
+        }
         answer.stages = stages(each, &answer);
         if !answer.takes_machines() {
             let unfit = Code::MachineUnfit.as_str();

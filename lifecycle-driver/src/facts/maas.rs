@@ -12,6 +12,7 @@ use maas_client::{
 use sdk_transport::Error;
 
 use super::vm_hosts::{self, in_service, is_meant, is_virtual, machines_to_come, starts_over};
+use crate::watch_options::may_pass;
 
 /// What MAAS holds of the things that a document names, as far as it could be read.
 #[derive(Debug)]
@@ -94,7 +95,7 @@ impl MaasFacts {
             Ok(hosts) => hosts,
             // Not every user sees them, and later versions have none.
             Err(error) => {
-                if needs_hosts {
+                if needs_hosts || may_pass(&error) {
                     machines = Err(error);
                 }
                 Vec::new()

@@ -6,8 +6,7 @@ use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
 use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
 use sdk_transport::{Error, ErrorKind};
 
-/// The code of a refusal to give back servers on which virtual machines of others run.
-pub const VM_HOST_IN_USE: &str = "E_VM_HOST_IN_USE";
+use crate::tolerated::tolerate;
 
 /// Tags of the provider on servers whose virtual machines are leaving.
 const IN_MAINTENANCE: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
@@ -77,6 +76,15 @@ pub(crate) async fn list(maas: &maas_client::Client) -> Result<Vec<VmHost>, Erro
         }
         hosts => hosts.map(List::into_items),
     }
+}
+
+/// Those that this key may see; none where MAAS has none any more.
+pub(crate) async fn visible(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
+    let hosts = tolerate(
+        &[ErrorKind::Refused, ErrorKind::Forbidden],
+        list(maas).await,
+    )?;
+    Ok(hosts.unwrap_or_default())
 }
 
 /// The hosts whose servers run, and take machines.
@@ -165,42 +173,4 @@ pub(crate) fn starts_over(machine: &maas_client::Machine) -> Option<String> {
         ));
     }
     None
-}
-
-/// Whether virtual machines of others run on these servers: they would go with them.
-///
-/// # Errors
-/// [`Refused`](ErrorKind::Refused) with their names; those of the client.
-pub(crate) async fn check_guests(
-    maas: &maas_client::Client,
-    servers: &BTreeSet<&str>,
-    then: &str,
-) -> Result<(), Error> {
-    if servers.is_empty() {
-        return Ok(());
-    }
-    // Not every user sees VM hosts, and later versions of MAAS have none.
-    let Ok(hosts) = list(maas).await else {
-        return Ok(());
-    };
-    let is_of_server = |host: &VmHost| {
-        let server = host.host.as_ref().and_then(|it| it.system_id.as_deref());
-        server.is_some_and(|id| servers.contains(id))
-    };
-    let mut guests = Vec::new();
-    for host in hosts.into_iter().filter(is_of_server) {
-        let filter = MachineFilter::new().pod(&host.name);
-        let machines = maas.machines().list(&filter).await?.into_items();
-        let others = machines.into_iter().filter(|machine| {
-            machine.status == NodeStatus::Deployed && !servers.contains(&*machine.system_id)
-        });
-        guests.extend(others.map(|machine| format!("{} on {}", machine.hostname, host.name)));
-    }
-    if guests.is_empty() {
-        return Ok(());
-    }
-    let guests = guests.join(", ");
-    let message = format!("virtual machines run on its servers, so {then}: {guests}");
-    let hint = "delete the clusters that they belong to first";
-    Err(Error::refused(VM_HOST_IN_USE, message).with_hint(hint))
 }

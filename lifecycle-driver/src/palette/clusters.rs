@@ -89,7 +89,7 @@ impl Driver {
                 ErrorKind::NotFound,
                 format!("there is no cluster named {name}{place}"),
             )
-            .with_hint("create it first, or look at its name and at the project")
+            .with_hint("look at its name and at the project, or create it first")
         })?;
         Ok((driver, found))
     }

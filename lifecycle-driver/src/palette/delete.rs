@@ -13,13 +13,13 @@ use super::facts::accounts;
 use super::watch::Watch;
 use crate::agreement::Permit;
 use crate::delete::{Deletion, ERASES_DISKS, Leaving, machines_left, names_left};
+use crate::facts::guests::check_guests;
 use crate::facts::maas::{is_being_released, is_free};
-use crate::facts::vm_hosts::check_guests;
 use crate::look::{Look, count};
 use crate::operation::{Operation, Reporter};
 use crate::problem::refused;
 use crate::taken_machines::TakenMachines;
-use crate::tolerated::tolerate;
+use crate::tolerated::{if_found, tolerate};
 use crate::world::Parts;
 use crate::{Created, DeletedCluster, DeletionPreview, Leftover, Problem, Resource, ResourceKind};
 
@@ -114,7 +114,10 @@ impl Driver {
 
     /// Whether the machine is in MAAS's hands again, on its way there, or somebody else's by now.
     async fn is_given_back(&self, resource: &Resource, system_id: &str) -> Result<bool, Error> {
-        let machine = self.maas.machine(system_id).get().await?;
+        // A virtual machine is deleted, not released.
+        let Some(machine) = if_found(self.maas.machine(system_id).get().await)? else {
+            return Ok(true);
+        };
         let status = crate::facts::maas::status(machine.status);
         let lost = resource.holder.as_ref().is_some_and(|holder| {
             holder.has_lost_it_to(machine.owner.as_deref(), &machine.workload_annotations)
@@ -195,7 +198,9 @@ impl Driver {
         // An earlier deletion may have been left before its end.
         let driver = self.for_check(name).await;
         let account = driver.account_of(name, None).await?.ok_or(error)?;
-        let permit = driver.bounds.permit_rest();
+        let permit = driver
+            .bounds
+            .permit_rest(&driver.needed_to_tidy(name, &account))?;
         let leftovers = driver.remove_account(&account, permit, report).await?;
         Ok(DeletedCluster {
             name: name.to_owned(),

@@ -10,13 +10,14 @@ use sdk_transport::{Error, ErrorKind};
 use super::changes::Changes;
 use super::clusters::Present;
 use super::facts::{BackupLocation, ProfileFound, gateways, locations, profile};
-use super::maintenance::would_go;
+use super::going::Going;
 use super::pack_values::with_ranges;
 use super::part::pools;
 use super::planned_update::PlannedUpdate;
 use super::preflight::missing_profile;
 use super::watch::Watch;
 use crate::facts::MaasFacts;
+use crate::facts::guests::Guests;
 use crate::look::Look;
 use crate::maintenance::in_maintenance;
 use crate::palette::part::details::Details;
@@ -42,6 +43,7 @@ pub(crate) struct Found {
     asked_because: Vec<RepaveReason>,
     /// The system ids of machines in maintenance.
     worked_on: BTreeSet<String>,
+    guests: Guests,
 }
 
 impl Driver {
@@ -77,6 +79,8 @@ impl Driver {
             true => self.palette.cluster(uid).repave().await?.spec.reasons,
             false => Vec::new(),
         };
+        let held = look.held().map(|machine| &*machine.system_id).collect();
+        let guests = Guests::among(&self.maas, &maas.vm_hosts, &held).await?;
         let (profile, missing) = or_missing(profile, document);
         Ok(Found {
             present,
@@ -90,6 +94,7 @@ impl Driver {
             look,
             asked_because,
             worked_on,
+            guests,
         })
     }
 
@@ -117,7 +122,11 @@ impl Driver {
         }
         let named = document.cluster_profile.as_ref();
         changes.no_way_back(&present, named, profile.as_ref());
-        let would_go = would_go(&changes, &present, &scaled, &look, &found.worked_on);
+        let going = Going::of(&changes, &present, &scaled, &look);
+        let would_go = going.in_maintenance(&found.worked_on);
+        changes
+            .problems
+            .extend(going.with_guests(&found.guests, &scaled));
         let mut loose = not_chosen_by(document, &found.machines);
         loose.extend(self.may_be_taken(document, &found.machines));
         loose.retain(|problem| {

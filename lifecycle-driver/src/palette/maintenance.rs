@@ -1,15 +1,10 @@
 //! Machines in maintenance. Palette knows of none: it may take the free ones, and gives those back whose nodes go.
 
-use std::collections::BTreeSet;
-
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Machine, MachineStatus};
 use sdk_transport::Error;
 
 use super::Driver;
-use super::changes::Changes;
-use super::clusters::Present;
-use super::part::pools;
 use crate::Problem;
 use crate::look::Look;
 use crate::maintenance::{in_maintenance, refusal};
@@ -62,29 +57,4 @@ impl Driver {
         });
         pools.collect()
     }
-}
-
-/// Warns of machines in maintenance whose nodes an update replaces or removes, or may remove.
-pub(super) fn would_go(
-    changes: &Changes,
-    present: &Present,
-    document: &ClusterDocument,
-    look: &Look,
-    worked_on: &BTreeSet<String>,
-) -> Option<Problem> {
-    let removed = changes.removed();
-    let may_go = |pool: &str, hostname: &str| {
-        if changes.replaces(pool) || removed.iter().any(|it| it == pool) {
-            return true;
-        }
-        let now = present.pools.iter().find(|it| it.name == pool);
-        let wanted = document.workers.iter().find(|it| it.name == pool);
-        let both = now.zip(wanted);
-        both.is_some_and(|(now, wanted)| pools::may_go(wanted, now.size, hostname))
-    };
-    let machines = look.held().filter(|it| worked_on.contains(&it.system_id));
-    let going = machines.filter(|machine| may_go(&machine.pool, &machine.hostname));
-    let hostnames = going.map(|machine| &*machine.hostname).collect();
-    let refusal = refusal(hostnames, "Palette would replace it or give it back");
-    Some(Problem::of_error(&refusal.err()?).into_warning())
 }

@@ -30,6 +30,7 @@ mod found;
 mod gate;
 pub mod gateway;
 mod goal;
+mod going;
 mod held;
 mod location;
 mod maintenance;

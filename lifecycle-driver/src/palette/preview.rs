@@ -145,6 +145,11 @@ impl Driver {
         answer.warn_of_return(written.document(), &planned_update.look.nodes);
         answer.in_use = planned_update.in_use();
         answer.agreement = Some(self.needed_for(written.document(), &planned_update));
+        let limit = written.document().max_lost;
+        let too_many = self
+            .bounds
+            .warning(answer.agreement.as_ref(), answer.in_use, limit);
+        answer.warnings.extend(too_many);
         answer.without_workers_s = without_workers_s(written.document(), &answer.plan);
         Ok(answer)
     }

@@ -11,6 +11,7 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::marks::{
     self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE, OURS, REVISION, STARTED, TESTED,
+    WORKER,
 };
 use super::poll::Poll;
 use super::refusals::is_refused_machine;
@@ -111,7 +112,13 @@ impl Poll<'_> {
         match field {
             RecordField::JoinedMs => {
                 if let Some(machine) = node.and_then(|node| self.seen.machine_of(node)) {
-                    let marks = vec![(JOINED, at_ms.to_string())];
+                    let mut marks = vec![(JOINED, at_ms.to_string())];
+                    marks.extend(
+                        self.goal
+                            .kubernetes
+                            .as_ref()
+                            .map(|_| (WORKER, "yes".to_owned())),
+                    );
                     self.driver.write(self.seen, machine, marks).await?;
                 }
             }

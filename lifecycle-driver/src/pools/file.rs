@@ -29,6 +29,13 @@ pub struct PoolsFile {
     pub(super) said_sizes: SaidSizes,
 }
 
+/// A document that was written in code: files that it names are looked for in the current folder.
+impl From<PoolsDocument> for PoolsFile {
+    fn from(document: PoolsDocument) -> Self {
+        Self::new(document, Positions::default(), "")
+    }
+}
+
 impl PoolsFile {
     /// Reads a YAML or JSON file.
     ///

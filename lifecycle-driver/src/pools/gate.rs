@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::{Action, Plan, Verb};
+use lifecycle_core::{Action, ClusterSpec, Plan, Verb};
 use maas_client::{
     AllocateOptions, Client, DeployOptions, Machine, MachineHandle, NodeStatus, PowerOffOptions,
     ReleaseOptions, TestOptions,
@@ -172,12 +172,14 @@ struct Count {
     /// That may be taken, and how many were.
     may_take: u32,
     taken: u32,
+    /// That it has, whoever took them.
+    present: u32,
 }
 
 impl Count {
-    /// Whether one has gone for which none has come yet.
-    const fn lacks_one(self) -> bool {
-        self.taken + self.left < self.named
+    /// Whether one has gone for which none has come yet, also none that somebody else has taken.
+    const fn lacks_one(self, size: u32) -> bool {
+        self.taken + self.left < self.named && self.present < size
     }
 
     /// Whether one has come for which none has gone yet.
@@ -209,7 +211,13 @@ impl Unagreed {
     }
 
     /// Leaves out of a decision what was not agreed to. If something is, no new turn begins, and those that were begun are finished.
-    pub(super) fn hold_back(&mut self, actions: &mut Vec<Action>, gate: Gate<'_>, seen: &Seen) {
+    pub(super) fn hold_back(
+        &mut self,
+        actions: &mut Vec<Action>,
+        gate: Gate<'_>,
+        seen: &Seen,
+        spec: &ClusterSpec,
+    ) {
         let Some(agreed) = gate.agreed else {
             return;
         };
@@ -251,8 +259,9 @@ impl Unagreed {
             let count = planned.entry(pool.to_owned()).or_default();
             match (&action.verb, meant(action)) {
                 (Verb::Allocate { .. }, _) => {
-                    let lacks_one = count.lacks_one();
+                    let lacks_one = count.lacks_one(spec.pool(pool).map_or(0, |it| it.size));
                     count.taken += u32::from(lacks_one);
+                    count.present += u32::from(lacks_one);
                     lacks_one
                 }
                 (Verb::Drain { .. } | Verb::Release { .. }, Some(machine)) => {
@@ -295,6 +304,7 @@ fn counts(agreed: &Agreement, seen: &Seen, leave: &BTreeSet<&str>) -> BTreeMap<S
         let stays = !leave.contains(&*machine.system_id)
             && !RETURNING.contains(&machine.status)
             && machine.status != NodeStatus::FailedDeployment;
+        count.present += u32::from(stays);
         if is_taken_under(machine, agreed) {
             count.taken += u32::from(stays);
         } else if agreed.lost.iter().any(|it| it.is(&as_lost(machine, None))) {

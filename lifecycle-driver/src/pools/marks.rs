@@ -22,6 +22,8 @@ pub(super) const TESTED: &str = "palette-maas.tested";
 pub(super) const STARTED: &str = "palette-maas.started";
 /// When it was first deployed.
 pub(super) const JOINED: &str = "palette-maas.joined";
+/// It has joined as a worker of a Kubernetes cluster.
+pub(super) const WORKER: &str = "palette-maas.worker";
 /// It was never one of the pool's own before, so that nothing on it is worth coming back to until it is deployed.
 pub(super) const NEW: &str = "palette-maas.new";
 /// How its disks are erased when nothing describes its pool any more.

@@ -212,10 +212,14 @@ impl PoolDriver {
             let mut blockers: Vec<Problem> = missing.chain(lost).chain(blockers).collect();
             kept.candidates.explain(&mut blockers);
             let feasible = plan.feasible && blockers.is_empty();
+            let in_use = count(seen.ours().filter(|(machine, _)| serves(machine)));
+            let too_many = self
+                .bounds
+                .warning(Some(&agreement), in_use, file.document.max_lost);
             Ok(PoolsPreview {
                 name: file.document.name.clone(),
                 feasible,
-                in_use: count(seen.ours().filter(|(machine, _)| serves(machine))),
+                in_use,
                 agreement: feasible.then(|| agreement.sealed()),
                 releases,
                 got_by: got_by(&seen),
@@ -227,6 +231,7 @@ impl PoolDriver {
                     .chain(left_out)
                     .chain(pods_end)
                     .chain(unread)
+                    .chain(too_many)
                     .collect(),
                 steps: steps.collect(),
                 plan,

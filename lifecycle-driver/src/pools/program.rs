@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::hash::{BuildHasher, RandomState};
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use lifecycle_core::Millis;
 
@@ -35,12 +36,13 @@ pub(super) struct OwnProgram {
     _at_work: Arc<AtWork>,
 }
 
-/// Host and process.
+/// Host and process. Containers may have both in common, so that each process also draws a number.
 fn process() -> String {
+    static DRAWN: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one(()) % 1_000_000_000);
     let file = std::fs::read_to_string("/etc/hostname").ok();
     let host = file.or_else(|| std::env::var("COMPUTERNAME").ok());
     let host = host.as_deref().map_or("unknown", str::trim);
-    format!("{host}/{}", std::process::id())
+    format!("{host}/{}.{}", std::process::id(), *DRAWN)
 }
 
 impl OwnProgram {
@@ -81,5 +83,21 @@ impl Program {
 impl fmt::Display for Program {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.since_ms, self.place)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn another_container_with_the_same_host_name_and_process_id_has_not_ended() {
+        let own = OwnProgram::begin(0).program;
+        assert!(own.has_ended());
+        let (process, _) = own.place.rsplit_once('.').unwrap();
+        let (host_and_id, drawn) = process.rsplit_once('.').unwrap();
+        assert!(host_and_id.ends_with(&format!("/{}", std::process::id())));
+        let place = format!("{host_and_id}.1{drawn}.{}", u32::MAX);
+        assert!(!Program { place, ..own }.has_ended());
     }
 }

@@ -55,7 +55,7 @@ impl PoolDriver {
                 let ready = &template.ready;
                 let replace_after_s = ready.replace_after_s.filter(|_| has_joined);
                 // Whoever looks after silent machines says when they are replaced.
-                let is_repaired = kept.repairs.is_on && template.repair.is_some();
+                let is_repaired = kept.repairs.looks_after(&machine.pool);
                 let is_installed = kept.repairs.installed_anew.contains(&machine.uid);
                 let within_s = match is_installed {
                     true => 0,

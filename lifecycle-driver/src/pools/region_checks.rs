@@ -8,6 +8,7 @@ use super::driver::PoolDriver;
 use super::fields::needs_administrator;
 use crate::Problem;
 use crate::delete::ERASES_DISKS;
+use crate::facts::in_memory;
 
 /// How the region erases disks where it erases those of every released machine, whatever a request asks for: the setting, and what it has to be
 /// for a secure erasure.
@@ -15,21 +16,6 @@ const WAYS_TO_ERASE: [(&str, bool); 2] = [
     ("disk_erase_with_secure_erase", true),
     ("disk_erase_with_quick_erase", false),
 ];
-
-/// The first releases of MAAS whose machines run from memory as they should, one of each line: the MAAS provider of Cluster API names them.
-const RUN_FROM_MEMORY: [[u32; 3]; 3] = [[3, 5, 10], [3, 6, 3], [3, 7, 1]];
-
-/// Whether machines of this version of MAAS can run from memory. A text that is no version is not judged.
-fn runs_from_memory(version: &str) -> bool {
-    let mut numbers = version.split(|c: char| !c.is_ascii_digit());
-    let mut number = || numbers.next()?.parse::<u32>().ok();
-    let (Some(major), Some(minor)) = (number(), number()) else {
-        return true;
-    };
-    let version = [major, minor, number().unwrap_or(0)];
-    let of_line = RUN_FROM_MEMORY.iter().find(|it| it[..2] == version[..2]);
-    version >= *of_line.unwrap_or(&RUN_FROM_MEMORY[2])
-}
 
 impl PoolDriver {
     /// What of the region stands in the way of a document, for previews.
@@ -50,16 +36,7 @@ impl PoolDriver {
         let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
             return Ok(());
         };
-        let version = self.maas.version().await?.version;
-        if runs_from_memory(&version) {
-            return Ok(());
-        }
-        let message = format!(
-            "`in_memory` of {}: machines of MAAS {version} do not run from memory as they should",
-            pool.name
-        );
-        Err(Error::refused("E_UNSUPPORTED", message)
-            .with_hint("update MAAS to 3.5.10, 3.6.3, 3.7.1 or a later one, or leave it out"))
+        in_memory::check(&self.maas.version().await?.version, &pool.name)
     }
 
     /// Whether the region erases disks as a document promises.
@@ -120,27 +97,4 @@ pub(super) fn erases_kept_disks(pool: &str) -> Error {
     Error::refused("E_UNSUPPORTED", message).with_hint(format!(
         "switch MAAS's setting {ERASES_DISKS} off, or leave `keep_disks` out"
     ))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::runs_from_memory;
-
-    #[test]
-    fn machines_run_from_memory_since_the_releases_that_the_provider_names() {
-        for version in [
-            "3.5.10",
-            "3.6.3",
-            "3.7.1",
-            "3.7.3",
-            "3.8.0",
-            "4.0.0~beta1",
-            "unknown",
-        ] {
-            assert!(runs_from_memory(version), "{version}");
-        }
-        for version in ["2.9.2", "3.4.9", "3.5.9", "3.6.2", "3.7.0"] {
-            assert!(!runs_from_memory(version), "{version}");
-        }
-    }
 }

@@ -220,6 +220,7 @@ impl PoolDriver {
         report: &Reporter,
     ) -> Result<Polled, Error> {
         kept.fingerprint.clone_from(&goal.fingerprint);
+        kept.repairs.read(goal);
         for machine in kept.hooks.take_refused() {
             // If this fails, the engine checks again whether the machine may go.
             drop(self.take_back(&machine, kept, report).await);
@@ -256,6 +257,7 @@ impl PoolDriver {
             false => goal.spec.clone(),
         };
         let mut world = seen.world(self, spec, kept);
+        kept.repairs.confine(&mut world);
         // It is written on new machines: the old ones, on which it stands, may all go.
         let record = world.observed.clusters.get(&goal.spec.id);
         kept.record.provisioned_ms = record.and_then(|it| it.provisioned_ms);
@@ -297,7 +299,9 @@ impl PoolDriver {
         let is_done = if goal.document.is_some() {
             let mut ours = seen.ours();
             let is_ready = ours.all(|(machine, owner)| {
-                seen.is_in_maintenance(machine) || seen.node_seen(machine, owner).ready
+                !kept.repairs.is_about(owner.pool.as_ref())
+                    || seen.is_in_maintenance(machine)
+                    || seen.node_seen(machine, owner).ready
             });
             is_running
                 && is_ready
@@ -335,7 +339,7 @@ impl PoolDriver {
             Box::pin(poll.tend_machines()).await?;
         }
         let (unagreed, decision) = (&mut poll.kept.unagreed, &mut polled.decision);
-        unagreed.hold_back(&mut decision.actions, self.gate(), &polled.seen);
+        unagreed.hold_back(&mut decision.actions, self.gate(), &polled.seen, &goal.spec);
         if !polled.is_done {
             polled.is_moving |= Box::pin(poll.act_on(decision, &polled.world)).await?;
         }
@@ -351,7 +355,9 @@ impl Poll<'_> {
         let (seen, report) = (self.seen, self.report);
         let mut acted = false;
         for action in &decision.actions {
-            if guard_holds(world, action).is_err() {
+            let target = seen.target_of(action);
+            let has_changed = target.is_some_and(|it| self.kept.repairs.has_changed(&it.system_id));
+            if has_changed || guard_holds(world, action).is_err() {
                 continue;
             }
             if let Verb::Release { system_id, .. } = &action.verb {

@@ -18,6 +18,7 @@ use super::rollout::PoolsRollout;
 use super::seen::Seen;
 use crate::look::Look;
 use crate::operation::Reporter;
+use crate::preview_text::counted;
 use crate::problem::refused_all;
 use crate::until::repeat;
 use crate::{Operation, Problem, Purpose};
@@ -39,12 +40,9 @@ pub struct AppliedPools {
 
 impl fmt::Display for AppliedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (count, time) = (self.look.nodes.len(), duration_text(self.duration_s));
-        write!(
-            f,
-            "{} is as described after {time}: {count} machines",
-            self.name
-        )?;
+        let machines = counted(self.look.nodes.len(), "machine");
+        let time = duration_text(self.duration_s);
+        write!(f, "{} is as described after {time}: {machines}", self.name)?;
         let mut warnings = self.warnings.iter();
         warnings.try_for_each(|warning| write!(f, "\n  ! {warning}"))
     }

@@ -19,6 +19,7 @@ use super::rollout::Polled;
 use crate::backend::{Backend, Next, Then};
 use crate::follow::{reconcile, without_end};
 use crate::operation::Reporter;
+use crate::preview_text::counted;
 use crate::problem::refused_all;
 use crate::{Operation, Problem, WatchOptions};
 
@@ -234,8 +235,8 @@ impl Keeping<'_> {
                 }
             }
         } else if self.reported.insert("done".to_owned()) {
-            let count = polled.look.nodes.len();
-            report.step(format!("all is as described: {count} machines"));
+            let machines = counted(polled.look.nodes.len(), "machine");
+            report.step(format!("all is as described: {machines}"));
             for problem in left_alone(&polled.decision) {
                 self.kept.warn(problem, report);
             }

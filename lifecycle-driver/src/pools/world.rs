@@ -6,7 +6,7 @@ use lifecycle_core::{
     ClusterObs, ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner,
     Timings, Tri, World,
 };
-use maas_client::Machine;
+use maas_client::{Machine, NodeStatus};
 
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
@@ -129,9 +129,12 @@ impl Seen {
         // How long these may take is known here, not to the engine: an allocated machine waits for the next poll, not the other way round.
         let waits = || "its deployment has not begun".to_owned();
         let is_allocated = shown.status.is_allocated();
+        let is_off = machine.status == NodeStatus::Deployed && !is_running(machine);
+        let is_repaired = is_off && !is_new && kept.repairs.decides_about_power(&node.pool);
         node.unready = unready
             .map(|it| it.why.clone())
-            .or_else(|| is_allocated.then(waits));
+            .or_else(|| is_allocated.then(waits))
+            .or_else(|| is_repaired.then(|| "it is off".to_owned()));
         let since = unready.map(|it| it.since_ms).or(node.joined_ms);
         node.ready_since_ms = Some(since.unwrap_or(node.created_ms));
         if kept.hooks.is_refused(&machine.system_id, self.at_ms) {

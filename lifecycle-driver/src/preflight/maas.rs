@@ -190,17 +190,24 @@ pub(crate) fn machines(
         }
     }
     problems.extend(not_chosen_by(document, machines));
-    for (hostname, reasons) in &facts.unfit {
-        let message = format!("{hostname} is free, but {reasons}");
-        problems
-            .push(Problem::new(Code::MachineUnfit, "", message).arg("machine", hostname.clone()));
-    }
+    problems.extend(unfit(facts));
     let pools: Vec<String> = report
         .pools
         .iter()
         .map(|found| format!("{} need {}, {} fit", found.pool, found.need, found.fitting))
         .collect();
     Check::new(NAME, pools.join(", "), problems)
+}
+
+/// Warns of free machines that would fail if they were taken.
+pub(crate) fn unfit(facts: &MaasFacts) -> impl Iterator<Item = Problem> {
+    facts.unfit.iter().map(|(hostname, reasons)| {
+        let message = format!("{hostname} is free, but {reasons}");
+        let hint =
+            "it may be taken all the same: mend it, or keep it out with a tag or a resource pool";
+        let problem = Problem::new(Code::MachineUnfit, "", message).hint(hint);
+        problem.arg("machine", hostname.clone())
+    })
 }
 
 /// What a document asks of machines, and neither Palette nor Cluster API's provider asks of MAAS, where it matters.

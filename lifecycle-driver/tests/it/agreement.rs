@@ -45,6 +45,29 @@ async fn a_colleague_keeps_the_servers_that_came_meanwhile() {
     assert_eq!(held(&client).await.len(), 2);
 }
 
+/// The servers that were agreed to are gone, but not by a turn of this plan.
+#[tokio::test(flavor = "multi_thread")]
+async fn no_turn_begins_in_pools_that_were_made_anew() {
+    let (testbed, driver, _) = region().await;
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    let agreement = agreement_for(&driver, &pools(2, "a: 2")).await;
+    driver.delete("lab").await.unwrap();
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    testbed.history().clear();
+    let error = driver
+        .agreed(&agreement)
+        .apply(&pools(2, "a: 2"))
+        .await
+        .unwrap_err();
+    assert_eq!(error.code(), PLAN_CHANGED, "{error}");
+    assert!(error.message().contains("nothing was changed"), "{error}");
+    let sent = crate::common::changing(&testbed);
+    assert!(
+        sent.iter().all(|it| it.query.contains("annotations")),
+        "{sent:#?}"
+    );
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn whoever_stops_anywhere_goes_on_with_the_same_agreement() {
     let (testbed, driver, client) = region().await;
@@ -140,6 +163,11 @@ async fn a_limit_keeps_one_wrong_word_from_costing_a_whole_pool() {
     driver.apply(&pools(3, "a: 1")).await.unwrap();
     let mut wrong = pools(3, "a: 2");
     wrong.document.max_lost = Some(Pct::Percent(67));
+    let preview = driver.preview(&wrong).await.unwrap();
+    assert!(
+        preview.warnings.iter().any(|it| it.code == TOO_MANY_LOST),
+        "{preview}"
+    );
     let error = driver.apply(&wrong).await.unwrap_err();
     assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
     assert!(error.message().contains("3 of 3"), "{error}");

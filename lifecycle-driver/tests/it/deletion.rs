@@ -17,7 +17,11 @@ async fn the_next_deletion_removes_the_cloud_account_that_the_first_one_left() {
     let (document, _) = document();
     let created = bench.driver.apply(&document, &ApplyOptions::new()).await;
     created.unwrap();
-    let mut left = bench.driver.delete(&document.name);
+    let preview = bench.driver.preview_delete(&document.name).await.unwrap();
+    let agreed = bench.driver.clone().agreed(&preview.agreement.unwrap());
+    let other = bench.driver.preview(&document).await.unwrap();
+    let other = bench.driver.clone().agreed(&other.agreement.unwrap());
+    let mut left = agreed.delete(&document.name);
     while let Some(event) = left.next().await {
         if matches!(event.kind, EventKind::Machine { .. }) {
             break;
@@ -31,7 +35,9 @@ async fn the_next_deletion_removes_the_cloud_account_that_the_first_one_left() {
     let filter = CloudAccountFilter::new();
     let there = accounts.list(&filter).collect_all().await.unwrap();
     assert_eq!(there.len(), 1, "the one that was made for the cluster");
-    let deleted = bench.driver.delete(&document.name).await.unwrap();
+    let refused = other.delete(&document.name).await.unwrap_err();
+    assert_eq!(refused.kind(), ErrorKind::InvalidInput, "{refused}");
+    let deleted = agreed.delete(&document.name).await.unwrap();
     assert_eq!(deleted.uid, None, "{deleted}");
     assert!(
         accounts

@@ -534,6 +534,21 @@ async fn a_pool_without_a_resource_pool_is_changed_like_others() {
     assert_eq!(described.workers[0].machines.resource_pool, "");
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn bounds_that_are_the_size_go_with_it() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    let pool = &mut document.workers[0];
+    (pool.min_size, pool.max_size) = (Some(pool.size), Some(pool.size));
+    created(&bench, &document).await;
+    let mut described = bench.driver.describe("edge-lab").await.unwrap();
+    described.workers[0].size += 1;
+    let updating = bench.driver.update(&described, &UpdateOptions::new());
+    assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
+    let described = bench.driver.describe("edge-lab").await.unwrap();
+    assert_eq!(described.workers[0].max_size, None);
+}
+
 /// Palette takes machines for the new version while the server that was named is free again.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_server_that_is_to_go_may_come_back_with_a_new_version() {

@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use lifecycle_core::spec::{KubernetesWorkers, Repair};
 use lifecycle_core::{Erase, MachineSet, Pct};
+use lifecycle_driver::Operation;
 use lifecycle_driver::pools::{PoolDriver, PoolsFile, RepairOptions};
 use maas_client::{Client, MachineFilter, NodeStatus};
 use sdk_transport::ErrorKind;
@@ -637,4 +638,139 @@ async fn disks_are_erased_before_a_server_is_marked_as_broken() {
     let erases =
         |it: &testbed::SeenRequest| it.query.contains("op=release") && it.body.contains("erase");
     assert!(requests.iter().any(erases), "{events:#?}");
+}
+
+/// What an operation says within so many hours.
+async fn told_within<T>(testbed: &Testbed, mut operation: Operation<T>, hours: u64) -> String {
+    let (clock, mut told) = (testbed.clock(), String::new());
+    let time = clock.sleep(std::time::Duration::from_secs(hours * 3600));
+    tokio::pin!(time);
+    loop {
+        tokio::select! {
+            Some(event) = operation.next() => told.push_str(&format!("{event}\n")),
+            () = &mut time => return told,
+        }
+    }
+}
+
+/// The requests that took, installed, gave back or switched a machine.
+fn acts(testbed: &Testbed) -> Vec<String> {
+    let sent = crate::common::changing(testbed).into_iter();
+    let sent = sent.map(|request| request.query);
+    sent.filter(|query| query.contains("op=") && !query.contains("annotations"))
+        .collect()
+}
+
+fn switch_off(testbed: &Testbed, hostname: &str) {
+    let machine = testbed.region().machine_named(hostname).unwrap();
+    testbed
+        .region()
+        .set_power(&machine.system_id, false)
+        .unwrap();
+}
+
+/// `apply` would switch one on, replace the other, and take two more.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pool_that_allows_no_repair_is_left_as_it_is() {
+    let (testbed, ..) = region().await;
+    let sick = Sick::default();
+    let (driver, client) = watching(&testbed, &sick);
+    let mut file = pools(4, "a: 1");
+    file.document.pools[0].ready.replace_after_s = Some(600);
+    driver.apply(&file).await.unwrap();
+    let names = ours(&client).await;
+    fall_sick(&testbed, &sick, &names[0], 100);
+    switch_off(&testbed, &names[1]);
+    file.document.pools[0].size = 6;
+    testbed.history().clear();
+    let repaired = driver.repair(&file, &RepairOptions::new()).await.unwrap();
+    assert_eq!(repaired.silent, names[..2], "{repaired}");
+    let watch = driver.repair(&file, &RepairOptions::new().watch(true));
+    let told = told_within(&testbed, watch, 4).await;
+    assert_eq!(acts(&testbed), Vec::<String>::new(), "{told}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn servers_that_are_off_count_as_silent() {
+    let (testbed, driver, client) = region().await;
+    let file = allowing(4, steps(), None);
+    driver.apply(&file).await.unwrap();
+    let names = ours(&client).await;
+    names[..3]
+        .iter()
+        .for_each(|name| switch_off(&testbed, name));
+    testbed.history().clear();
+    let preview = driver.preview_repair(&file, &RepairOptions::new()).await;
+    let preview = preview.unwrap().to_string();
+    assert!(
+        preview.contains("3 of 4 machines") && preview.contains("none is repaired"),
+        "{preview}"
+    );
+    let told = told_within(&testbed, driver.keep(file.clone()), 4).await;
+    assert_eq!(acts(&testbed), Vec::<String>::new(), "{told}");
+
+    for name in &names[1..3] {
+        let machine = testbed.region().machine_named(name).unwrap();
+        testbed
+            .region()
+            .set_power(&machine.system_id, true)
+            .unwrap();
+    }
+    let repaired = driver.repair(&file, &RepairOptions::new()).await.unwrap();
+    assert_eq!(repaired.machines, names[..1]);
+    assert_eq!(ours(&client).await, names);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_server_that_is_silent_after_its_installation_too_is_replaced() {
+    let (testbed, ..) = region().await;
+    let sick = Sick::default();
+    let (driver, client) = watching(&testbed, &sick);
+    let mut file = allowing(4, Repair::new(), Some(900));
+    file.document.pools[0].same_machine = true;
+    driver.apply(&file).await.unwrap();
+    let name = &ours(&client).await[1];
+    fall_sick(&testbed, &sick, name, 100);
+    let (repaired, events) = told(driver.repair(&file, &RepairOptions::new())).await;
+    let repaired = repaired.unwrap_or_else(|error| panic!("{error}: {events:#?}"));
+    assert_eq!(repaired.replaced.join(" "), *name, "{events:#?}");
+    let installed = format!("{events:?}")
+        .matches(&format!("deploying {name}"))
+        .count();
+    let status = testbed.region().machine_named(name).unwrap().status;
+    assert_eq!((installed, &*status), (1, "Broken"), "{events:#?}");
+    assert_eq!(held(&client).await.len(), 4);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_step_that_would_cost_the_disks_is_refused_before_any_other() {
+    let (testbed, ..) = region().await;
+    let sick = Sick::default();
+    let (driver, client) = watching(&testbed, &sick);
+    driver.apply(&pools(4, "a: 1")).await.unwrap();
+    fall_sick(&testbed, &sick, &ours(&client).await[1], 100);
+    let destructive = steps().test_after_s(7200).tests(["badblocks-destructive"]);
+    let file = allowing(4, destructive, None);
+    testbed.history().clear();
+    let error = driver
+        .repair(&file, &RepairOptions::new())
+        .await
+        .unwrap_err();
+    assert!(error.message().contains("badblocks-destructive"), "{error}");
+    assert_eq!(acts(&testbed), Vec::<String>::new());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_worker_is_not_restarted_without_the_way_to_its_pods() {
+    let workers = workers(Repair::new()).await;
+    let name = &ours(&workers.client).await[1];
+    workers.testbed.history().clear();
+    let servers = workers.driver.servers_around(name).await.unwrap();
+    let named = RepairOptions::new().machines([&**name]);
+    let error = servers.repair(&named).await.unwrap_err();
+    assert!(
+        error.to_string().contains(&format!("--machine {name}")),
+        "{error}"
+    );
+    assert_eq!(acts(&workers.testbed), Vec::<String>::new());
 }

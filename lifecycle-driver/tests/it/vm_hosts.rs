@@ -1,16 +1,18 @@
 //! Clusters whose servers are VM hosts, and clusters of virtual machines on them.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
-use lifecycle_core::Severity;
+use std::time::Duration;
+
 use lifecycle_core::spec::{ClusterDocument, MachineRequirements};
+use lifecycle_core::{Severity, Strategy};
 use lifecycle_driver::document::read_cluster;
-use lifecycle_driver::{ApplyOptions, Change};
+use lifecycle_driver::{ApplyOptions, Change, Problem, WatchOptions};
 use maas_client::{CreateBond, LinkMode, LinkOptions};
 use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind};
 
 use crate::cluster_api::small;
-use crate::common::{Bench, bench, maas, told};
+use crate::common::{Bench, bench, changes, maas, told};
 use crate::management_cluster::Management;
 
 fn read(text: &str) -> ClusterDocument {
@@ -155,6 +157,77 @@ async fn a_control_plane_runs_on_the_servers_of_another_cluster() {
     );
 }
 
+/// Palette and Cluster API would give such a server back without a word.
+#[tokio::test(flavor = "multi_thread")]
+async fn hosts_with_guests_are_not_taken_away_by_a_change() {
+    let bench = bench().await;
+    let mut hosts = hosts();
+    let mut workers = guests().workers.remove(0);
+    (hosts.control_plane.size, workers.size) = (1, 2);
+    hosts.control_plane.rolling_update = Strategy::ExpandFirst;
+    hosts.workers.push(workers);
+    apply(&bench, &hosts).await;
+    let mut guests = guests();
+    guests.workers.clear();
+    guests.control_plane.size = 1;
+    guests.control_plane.machines.resource_pool = "pool-a".to_owned();
+    apply(&bench, &guests).await;
+    let of_guests = |problems: &[Problem]| {
+        let found = problems.iter().find(|it| it.code == "E_VM_HOST_IN_USE");
+        found.map(|problem| problem.message.clone())
+    };
+
+    let (mut smaller, mut without) = (hosts.clone(), hosts.clone());
+    smaller.workers[0].size = 1;
+    without.workers.clear();
+    bench.testbed.history().clear();
+    let mut said = String::new();
+    for fewer in [&smaller, &without] {
+        let preview = bench.driver.preview(fewer).await.unwrap();
+        said = of_guests(&preview.blockers).unwrap_or_else(|| panic!("{preview}"));
+        assert!(said.contains("vm-guests-"), "{said}");
+        let approved = ApplyOptions::new()
+            .approve_repave(true)
+            .despite_blockers(true);
+        let refused = bench.driver.apply(fewer, &approved).await.unwrap_err();
+        assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
+    }
+    // A region that does not answer is not one without VM hosts.
+    let away = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", FaultKind::Refuse);
+    bench.testbed.faults().order(away);
+    let impatient = bench
+        .driver
+        .clone()
+        .watch(WatchOptions::new().timeout(Duration::from_secs(1)));
+    assert!(
+        impatient
+            .apply(&smaller, &ApplyOptions::new())
+            .await
+            .is_err()
+    );
+    assert!(impatient.delete("hosts").await.is_err());
+    bench.testbed.faults().clear();
+    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+
+    let mut other_key = hosts.clone();
+    other_key.ssh_keys.push(
+        "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl"
+            .to_owned(),
+    );
+    let preview = bench.driver.preview(&other_key).await.unwrap();
+    assert!(of_guests(&preview.warnings).is_some(), "{preview}");
+
+    let look = bench.driver.status("hosts").await.unwrap();
+    let empty = look.pool("workers").find(|node| !said.contains(&node.name));
+    smaller.workers[0].remove_first = vec![empty.unwrap().name.clone()];
+    apply(&bench, &smaller).await;
+    let guests = bench.driver.status("guests").await.unwrap();
+    assert!(
+        guests.nodes.len() == 1 && guests.nodes[0].ready,
+        "{guests:?}"
+    );
+}
+
 #[test]
 fn a_control_plane_is_a_host_or_runs_on_one() {
     let mut both = hosts();
@@ -247,6 +320,12 @@ async fn virtual_machines_come_and_go_with_cluster_api() {
             same.vm_hosts
         );
     }
+    let mut fewer = hosts.clone();
+    (fewer.vm_hosts, fewer.control_plane.machines.min_cpu) = (false, 1);
+    fewer.workers.clear();
+    let preview = driver.preview(&fewer).await.unwrap();
+    let is_of_guests = |problem: &Problem| problem.code == "E_VM_HOST_IN_USE";
+    assert!(preview.blockers.iter().any(is_of_guests), "{preview}");
     let refused = driver.delete("hosts").await.unwrap_err();
     assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
     driver.delete("guests").await.unwrap();

@@ -271,6 +271,9 @@ impl PoolShape {
     pub(crate) fn to_options(&self, base: NodePoolOptions) -> NodePoolOptions {
         let pool = &self.document;
         let machines = &pool.machines;
+        // Bounds that are the size mean no autoscaling, and go with it.
+        let is_fixed = base.size > Some(0) && [base.min_size, base.max_size] == [base.size; 2];
+        let fixed = is_fixed.then_some((pool.size, pool.size));
         let mut options = base
             .name(&pool.name)
             .size(pool.size)
@@ -282,7 +285,7 @@ impl PoolShape {
             .control_plane(self.is_control_plane)
             .workers_on_control_plane(self.allow_workloads)
             .node_labels(&pool.labels);
-        if let Some((least, most)) = pool.min_size.zip(pool.max_size) {
+        if let Some((least, most)) = pool.min_size.zip(pool.max_size).or(fixed) {
             options = options.min_size(least).max_size(most);
         }
         options.use_lxd_vm = pool.on_vm_hosts;

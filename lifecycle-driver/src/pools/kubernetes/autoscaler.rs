@@ -36,9 +36,7 @@ impl Workers {
         system_id: &str,
         is_away: bool,
     ) -> Result<(), Error> {
-        let worker = self.by_machine.get(system_id);
-        // The id is empty where nothing on the machine says which node it is.
-        let Some(worker) = worker.filter(|worker| !worker.id.is_empty()) else {
+        let Some(worker) = self.by_machine.get(system_id) else {
             return Ok(());
         };
         let (path, name) = ("/api/v1/nodes", &worker.node.metadata.name);

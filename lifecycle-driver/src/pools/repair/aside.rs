@@ -9,7 +9,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::cluster_manager::ClusterManager;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::driver::PoolDriver;
-use crate::tolerated::tolerate;
+use crate::tolerated::{if_found, tolerate};
 
 /// How the names of these resource pools begin; that of the pool to which the server comes back follows.
 const ASIDE: &str = "palette-maas-repairs_";
@@ -64,7 +64,10 @@ impl PoolDriver {
     /// Marks servers as broken that are free by now.
     pub(super) async fn mark_free(&self, kept: &mut BetweenPolls) -> Result<(), Error> {
         for (system_id, why) in kept.repairs.to_be_marked.clone() {
-            let machine = self.maas.machine(&system_id).get().await?;
+            let Some(machine) = if_found(self.maas.machine(&system_id).get().await)? else {
+                kept.repairs.to_be_marked.remove(&system_id);
+                continue;
+            };
             let is_free = machine.status == NodeStatus::Ready;
             if is_free && machine.power_state == PowerState::On || machine.owner.is_some() {
                 continue;

@@ -1,21 +1,24 @@
 //! Only what is broken is put right: whatever else a document says is left for `apply`.
 
+use std::collections::BTreeMap;
+
 use futures_util::future::BoxFuture;
 use lifecycle_core::duration_text;
-use maas_client::MachineFilter;
+use maas_client::{Machine, MachineFilter};
 use sdk_transport::{Error, ErrorKind};
 
 use super::care::Care;
 use super::note::RepairNote;
 use super::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
 use super::runs::Repairs;
+use crate::look::count;
 use crate::operation::Reporter;
 use crate::pools::between_polls::BetweenPolls;
 use crate::pools::codes::REPLACED;
 use crate::pools::driver::PoolDriver;
 use crate::pools::file::PoolsFile;
 use crate::pools::goal::PoolsGoal;
-use crate::pools::marks::JOINED;
+use crate::pools::marks::{JOINED, WORKER};
 use crate::pools::owner_of;
 use crate::pools::rollout::PoolsRollout;
 use crate::pools::seen::RETURNING;
@@ -42,7 +45,8 @@ impl Servers {
     /// A machine of pools that cannot be brought back is marked as broken, and another one is taken. Where nothing is allowed nothing is done.
     ///
     /// # Errors
-    /// [`Refused`](ErrorKind::Refused) if servers stay silent; [`NotFound`](ErrorKind::NotFound) for one that there is not; those of the clients.
+    /// [`Refused`](ErrorKind::Refused) for a step that is not possible, before anything begins; that or [`FailedState`](ErrorKind::FailedState) if servers stay
+    /// silent after all that is allowed; [`NotFound`](ErrorKind::NotFound) for one that there is not; those of the clients.
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedServers> {
         let (servers, options) = (self.clone(), options.clone());
         Operation::start(self.driver.clock.clone(), |report| async move {
@@ -52,6 +56,7 @@ impl Servers {
                 Whose::Pools(file) if options.watch => {
                     let source = PoolsSource::from((**file).clone());
                     let repairs = Repairs::of(&options);
+                    report.goes_on(left_out_of_service(&goal));
                     driver.go_on(&source, repairs, &report).await?;
                     Ok(RepairedServers::of(&goal, &Repairs::default(), &report))
                 }
@@ -110,6 +115,11 @@ impl PoolDriver {
         let name = &goal.spec.id;
         report.step(format!("looking at the servers of {name}"));
         let preview = self.look_for_silent(goal, options).await?;
+        let warned = preview
+            .warnings
+            .iter()
+            .map(|it| it.message.clone())
+            .collect();
         preview.warnings.into_iter().for_each(|it| report.warn(it));
         let allows = |it: &SilentServer| it.next.is_some();
         let (to_do, others): (Vec<_>, Vec<_>) = preview.machines.into_iter().partition(allows);
@@ -117,12 +127,11 @@ impl PoolDriver {
         let mut repairs = Repairs::of(options);
         // Labels may ask for something where all answer.
         if !to_do.is_empty() || goal.kubernetes.is_some() {
-            report.goes_on(format!(
-                "a server of {name} may be out of service: the same call goes on"
-            ));
+            report.goes_on(left_out_of_service(goal));
             repairs = match goal.document {
                 Some(_) => {
-                    let kept = BetweenPolls::repairing(repairs);
+                    let mut kept = BetweenPolls::repairing(repairs);
+                    kept.warned = warned;
                     let rollout = PoolsRollout::new(self, goal, kept);
                     Box::pin(rollout.repair(report)).await?
                 }
@@ -142,7 +151,10 @@ impl PoolDriver {
                 };
                 Err(Error::new(ErrorKind::FailedState, message).with_hint(hint))
             }
-            None => Ok(RepairedServers::of(goal, &repairs, report)),
+            None => Ok(RepairedServers {
+                silent: others.into_iter().map(|server| server.name).collect(),
+                ..RepairedServers::of(goal, &repairs, report)
+            }),
         }
     }
 
@@ -156,6 +168,9 @@ impl PoolDriver {
         let name = &goal.spec.id;
         seen.held()?;
         seen.check_pause()?;
+        if let Some(document) = &goal.document {
+            self.check_region(document).await?;
+        }
         let known: Vec<&str> = seen.ours().map(|(it, _)| &*it.hostname).collect();
         if let Some(unknown) = options.machines.iter().find(|it| !known.contains(&&***it)) {
             let message = format!("{name} has no server {unknown}");
@@ -165,6 +180,7 @@ impl PoolDriver {
         let named = options.machines.iter().cloned().collect();
         let cares = Care::of_pools(goal, options.allowed.as_ref(), &named);
         let (mut machines, mut warnings) = (Vec::new(), Vec::new());
+        let mut silent: BTreeMap<String, Vec<&str>> = BTreeMap::new();
         for (machine, owner) in seen.ours() {
             let is_meant = |care: &&Care| {
                 owner.pool.as_ref() == Some(&care.pool)
@@ -181,10 +197,19 @@ impl PoolDriver {
                 continue;
             }
             let why = self.why_unready(goal, &seen, machine, owner).await;
+            let pool = owner.pool.clone().unwrap_or_default();
+            if why.is_some() {
+                silent
+                    .entry(pool.clone())
+                    .or_default()
+                    .push(&machine.hostname);
+            }
             let why = why.or_else(|| is_named.then(|| "somebody wants it repaired".to_owned()));
             let Some(why) = why else { continue };
+            if is_named && goal.kubernetes.is_none() {
+                check_no_worker(machine)?;
+            }
             let note = RepairNote::of(machine).fresh(seen.at_ms);
-            let pool = owner.pool.clone().unwrap_or_default();
             let care = cares.iter().find(|it| it.pool == pool);
             let care = care.filter(|it| is_named || !it.only_named);
             let since_ms = note.since_ms.unwrap_or(seen.at_ms);
@@ -199,6 +224,13 @@ impl PoolDriver {
                 next: next.map(|(next, _)| next.to_string()),
                 next_ms: next.map(|(_, at_ms)| at_ms.max(seen.at_ms)),
             });
+        }
+        for care in &cares {
+            let of_pool = seen
+                .ours()
+                .filter(|(_, owner)| owner.pool.as_ref() == Some(&care.pool));
+            let silent = silent.remove(&care.pool).unwrap_or_default();
+            warnings.extend(care.too_many(&silent, count(of_pool)));
         }
         // It looks after the servers until then, too.
         let first_s = cares.iter().filter_map(|care| care.repair.first_s()).min();
@@ -219,11 +251,33 @@ impl PoolDriver {
     }
 }
 
+/// What a repair leaves that is stopped.
+fn left_out_of_service(goal: &PoolsGoal) -> String {
+    let name = &goal.spec.id;
+    format!("a server of {name} may be out of service: the same call goes on")
+}
+
+/// Refuses a worker of a Kubernetes cluster whose kubeconfig nobody has named: its pods could not leave first.
+fn check_no_worker(machine: &Machine) -> Result<(), Error> {
+    if !machine.workload_annotations.contains_key(WORKER) {
+        return Ok(());
+    }
+    let name = &machine.hostname;
+    let message = format!(
+        "{name} is a worker of a Kubernetes cluster, and nothing says how its pods can leave"
+    );
+    let hint =
+        format!("name its document with `kubernetes`: `palette-maas repair FILE --machine {name}`");
+    Err(Error::invalid_input(message).with_hint(hint))
+}
+
 impl RepairedServers {
     pub(super) fn of(goal: &PoolsGoal, repairs: &Repairs, report: &Reporter) -> Self {
         Self {
             name: goal.spec.id.clone(),
             machines: repairs.back.iter().cloned().collect(),
+            replaced: repairs.replaced.iter().cloned().collect(),
+            silent: Vec::new(),
             duration_s: report.duration_s(),
         }
     }

@@ -8,6 +8,8 @@ use lifecycle_core::{Millis, ms_of};
 
 use super::note::RepairNote;
 use super::options::RepairOptions;
+use crate::Problem;
+use crate::pools::codes::LEFT_ALONE;
 use crate::pools::goal::PoolsGoal;
 
 /// What may be done with the servers of one pool.
@@ -69,6 +71,17 @@ impl Care {
             })
         });
         pools.collect()
+    }
+
+    /// Why none of these silent servers is touched, in a pool of so many.
+    pub(super) fn too_many(&self, silent: &[&str], total: u32) -> Option<Problem> {
+        let most = self.repair.max_unhealthy.down(total).max(1);
+        let (pool, count, names) = (&self.pool, silent.len(), silent.join(", "));
+        let message = format!(
+            "{count} of {total} machines of {pool} do not answer, and none is repaired: {names}"
+        );
+        let hint = "the network is the likelier cause; `max_unhealthy` says how many may be silent";
+        (count > most as usize).then(|| Problem::warning(LEFT_ALONE, message).hint(hint))
     }
 
     pub(super) fn tests_of(&self, next: Next) -> Vec<String> {

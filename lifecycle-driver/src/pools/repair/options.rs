@@ -99,16 +99,29 @@ pub struct RepairedServers {
     pub name: String,
     /// The host names of those that were brought back.
     pub machines: Vec<String>,
+    /// Those of servers that could not be, and whose place others have taken.
+    pub replaced: Vec<String>,
+    /// Those of servers that did not answer, and with which nothing may be done.
+    pub silent: Vec<String>,
     /// How long it took, seconds on the driver's clock.
     pub duration_s: u32,
 }
 
 impl fmt::Display for RepairedServers {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (time, machines) = (duration_text(self.duration_s), self.machines.join(", "));
-        match &*self.machines {
+        let back = format!("back after {}", duration_text(self.duration_s));
+        let kinds = [
+            (&*back, &self.machines),
+            ("replaced", &self.replaced),
+            ("silent, and nothing may be done", &self.silent),
+        ];
+        let said = kinds.iter().filter(|(_, names)| !names.is_empty());
+        let said: Vec<String> = said
+            .map(|(what, names)| format!("{what}: {}", names.join(", ")))
+            .collect();
+        match &*said {
             [] => write!(f, "{}: no server had to be brought back", self.name),
-            _ => write!(f, "{}: back after {time}: {machines}", self.name),
+            said => write!(f, "{}: {}", self.name, said.join("; ")),
         }
     }
 }

@@ -5,9 +5,10 @@ use std::pin::pin;
 
 use futures_util::future::{BoxFuture, Either, select};
 use futures_util::stream::{FuturesUnordered, StreamExt};
-use lifecycle_core::Millis;
 use lifecycle_core::spec::Repair;
+use lifecycle_core::{Millis, Owner, World};
 
+use super::care::Care;
 use super::options::RepairOptions;
 use crate::operation::Reporter;
 use crate::pools::driver::PoolDriver;
@@ -54,6 +55,10 @@ pub(in crate::pools) struct Repairs {
     pub(super) given_up: BTreeMap<String, String>,
     /// The host names of those that were brought back.
     pub(in crate::pools) back: BTreeSet<String>,
+    /// The same of those whose place others take.
+    pub(super) replaced: BTreeSet<String>,
+    /// The pools that allow something, each with whether one of its steps switches a server on.
+    pools: BTreeMap<String, bool>,
 }
 
 impl Repairs {
@@ -87,6 +92,55 @@ impl Repairs {
             is_alone: true,
             ..Self::on()
         }
+    }
+
+    /// Notes which pools allow something by now.
+    pub(in crate::pools) fn read(&mut self, goal: &PoolsGoal) {
+        let cares = Care::of_pools(goal, self.allowed.as_ref(), &BTreeSet::new());
+        let pools = cares.into_iter().filter(|_| self.is_on).map(|care| {
+            let starts = care
+                .repair
+                .restart_after_s
+                .or(care.repair.power_cycle_after_s);
+            (care.pool, starts.is_some())
+        });
+        self.pools = pools.collect();
+    }
+
+    /// Whether these repairs say when silent servers of a pool are replaced.
+    pub(in crate::pools) fn looks_after(&self, pool: &str) -> bool {
+        self.pools.contains_key(pool)
+    }
+
+    /// Whether they also decide about those that are off, which the engine would switch on and replace.
+    pub(in crate::pools) fn decides_about_power(&self, pool: &str) -> bool {
+        let starts = self.pools.get(pool);
+        starts.is_some_and(|starts| *starts || self.is_alone)
+    }
+
+    /// Whether the operation has to do with this pool: one that only repairs leaves those alone that allow nothing.
+    pub(in crate::pools) fn is_about(&self, pool: Option<&String>) -> bool {
+        !self.is_alone || pool.is_some_and(|pool| self.looks_after(pool))
+    }
+
+    /// Hides all other pools from the engine.
+    pub(in crate::pools) fn confine(&self, world: &mut World) {
+        for spec in &mut world.desired.clusters {
+            spec.workers.retain(|pool| self.is_about(Some(&pool.id)));
+        }
+        let observed = &mut world.observed;
+        observed
+            .nodes
+            .retain(|node| self.is_about(Some(&node.pool)));
+        let is_shown = |owner: &Owner| self.is_about(owner.pool.as_ref());
+        observed
+            .machines
+            .retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
+    }
+
+    /// Whether what the last poll has shown of a machine is outdated by something that was done since.
+    pub(in crate::pools) fn has_changed(&self, system_id: &str) -> bool {
+        self.just_ended.contains(system_id)
     }
 
     /// Whether there is nothing to do, and nothing under way.

@@ -40,6 +40,13 @@ impl Poll<'_> {
             self.kept.warn(problem, self.report);
             found.silent.retain(|it| it.is_named);
         }
+        for (machine, why) in &found.in_vain {
+            self.set_aside(machine, why).await?;
+            self.kept
+                .repairs
+                .just_ended
+                .insert(machine.system_id.clone());
+        }
         for server in found.silent.clone() {
             let hostname = &server.machine.hostname;
             // One that is silent is missing already, whatever is done with it.
@@ -171,6 +178,7 @@ impl Poll<'_> {
         self.report
             .begin(format!("replacing {}: {why}", machine.hostname))
             .await;
+        self.kept.repairs.replaced.insert(machine.hostname.clone());
         if let Some(manager) = &self.goal.manager {
             let taking = driver.take_from_cluster(&**manager, &seen.name, machine);
             taking.await?;
@@ -207,7 +215,9 @@ impl Poll<'_> {
             return Ok(false);
         }
         self.driver.gate().mark_broken(machine, why).await?;
-        self.driver.remove_notes(machine).await?;
+        // MAAS may have taken it from its owner already, and the notes with it.
+        let removed = self.driver.remove_notes(machine).await;
+        tolerate(&[ErrorKind::StateConflict], removed)?;
         Ok(true)
     }
 }

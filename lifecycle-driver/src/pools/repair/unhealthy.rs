@@ -1,14 +1,13 @@
 //! Which servers of a pool do not answer, and which are away.
 
 use lifecycle_core::Millis;
-use maas_client::Machine;
+use maas_client::{Machine, NodeStatus};
 use sdk_transport::Error;
 
 use super::care::Care;
 use super::note::{REPAIR, RepairNote};
 use crate::Problem;
 use crate::look::count;
-use crate::pools::codes::LEFT_ALONE;
 use crate::pools::lost_notes::RELEASE;
 use crate::pools::marks::{JOINED, LEAVING, REMOVED};
 use crate::pools::poll::Poll;
@@ -32,6 +31,8 @@ pub(super) struct Silent<'s> {
 #[derive(Default)]
 pub(super) struct Unhealthy<'s> {
     pub(super) silent: Vec<Silent<'s>>,
+    /// Those that were installed anew and are not ready after that either, with the reason.
+    pub(super) in_vain: Vec<(&'s Machine, String)>,
     /// How many leave, are serviced or repaired.
     pub(super) moving: u32,
     /// How many are locked or in maintenance.
@@ -56,21 +57,9 @@ impl Unhealthy<'_> {
 
     /// Why none of them is touched.
     pub(super) fn too_many(&self, care: &Care) -> Option<Problem> {
-        let most = care.repair.max_unhealthy.down(self.total).max(1);
         let silent = self.silent.iter().filter(|it| it.is_silent);
         let names: Vec<&str> = silent.map(|it| &*it.machine.hostname).collect();
-        if names.len() <= most as usize {
-            return None;
-        }
-        let message = format!(
-            "{} of {} machines of {} do not answer, and none is repaired: {}",
-            names.len(),
-            self.total,
-            care.pool,
-            names.join(", ")
-        );
-        let hint = "the network is the likelier cause; `max_unhealthy` says how many may be silent";
-        Some(Problem::warning(LEFT_ALONE, message).hint(hint))
+        care.too_many(&names, self.total)
     }
 }
 
@@ -89,6 +78,9 @@ impl<'s> Poll<'s> {
                 let why = format!("it is {}", machine.status_name);
                 self.kept.repairs.give_up(&machine.hostname, &why);
                 self.kept.repairs.installed_anew.remove(id);
+                if let Some(why) = self.why_in_vain(care, machine).await? {
+                    found.in_vain.push((machine, why));
+                }
                 continue;
             }
             found.total += 1;
@@ -129,6 +121,10 @@ impl<'s> Poll<'s> {
                 self.kept.repairs.given_up.remove(&machine.hostname);
                 if note.since_ms.take().is_some() {
                     report.step(format!("{} answers again", machine.hostname));
+                    // A step has helped after all, later than it was waited for.
+                    if note.tried.values().max() >= self.kept.repairs.began_ms.as_ref() {
+                        self.kept.repairs.back.insert(machine.hostname.clone());
+                    }
                     self.remember(machine, &note).await?;
                 }
                 continue;
@@ -153,6 +149,28 @@ impl<'s> Poll<'s> {
         }
         found.silent.sort_by_key(|it| it.since_ms);
         Ok(found)
+    }
+
+    /// Why a server is of no use that was installed anew because it was silent.
+    async fn why_in_vain(
+        &mut self,
+        care: &Care,
+        machine: &Machine,
+    ) -> Result<Option<String>, Error> {
+        let unready = self.seen.unready.get(&machine.system_id);
+        let why = match unready.filter(|it| it.is_late(self.seen.at_ms)) {
+            Some(unready) => unready.why.clone(),
+            None if machine.status == NodeStatus::FailedDeployment => {
+                "its installation has failed".to_owned()
+            }
+            None => return Ok(None),
+        };
+        let is_set_aside = machine.workload_annotations.contains_key(REMOVED);
+        if !care.stays_same || care.replace_after_s.is_none() || is_set_aside {
+            return Ok(None);
+        }
+        let tried = self.tried_before(machine).await?;
+        Ok(tried.and_then(|note| note.installed_ms).map(|_| why))
     }
 
     /// What was tried with a machine before it was given back last.

@@ -141,7 +141,9 @@ impl Servers {
 
     pub(in crate::pools) async fn goal(&self) -> Result<PoolsGoal, Error> {
         let (cluster, manager) = match &self.whose {
-            Whose::Pools(file) => return PoolsGoal::described(file),
+            Whose::Pools(file) => {
+                return PoolsGoal::described(&*self.driver.as_in_region(file).await?);
+            }
             Whose::Cluster(cluster, manager) => (cluster, manager),
             Whose::Undescribed(name) => {
                 let seen = Seen::look(&self.driver, name, None).await?;

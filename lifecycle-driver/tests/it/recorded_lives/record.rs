@@ -147,7 +147,7 @@ fn form(body: &str) -> Value {
     )
 }
 
-/// Programs note their host and their process on machines: `lab1/4711.3`.
+/// Programs note their host and their process on machines: `lab1/4711.82736455.3`.
 fn without_programs(text: &str) -> String {
     let process = format!("/{}.", std::process::id());
     let mut parts = text.split(&process);
@@ -155,6 +155,7 @@ fn without_programs(text: &str) -> String {
     for part in parts {
         text.truncate(text.rfind([' ', '@', '"']).map_or(0, |at| at + 1));
         text.push_str("PROGRAM");
+        let (_, part) = part.split_once('.').unwrap();
         text.push_str(part.trim_start_matches(|letter: char| letter.is_ascii_digit()));
     }
     text
