@@ -2,7 +2,6 @@
 name: test
 on:
   push:
-    branches: [main]
   pull_request:
 
 permissions:

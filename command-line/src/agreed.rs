@@ -6,14 +6,14 @@ use clap::Args;
 use lifecycle_driver::Agreement;
 use lifecycle_driver::document::read_tree;
 use sdk_transport::Error;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::document::text_of;
 
 #[derive(Args, Debug, Default)]
 pub(crate) struct PlanFile {
-    /// Do no more than the plan in this file says, and ask nothing; it was written with `-o json`
+    /// Do no more than the plan in this file says, and ask nothing; it was written with `--out` or `-o json`
     #[arg(long, value_name = "FILE")]
     plan: Option<PathBuf>,
 }
@@ -35,12 +35,46 @@ impl PlanFile {
     }
 }
 
-fn agreements(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
-    let (text, file) = text_of(path)?;
-    let refused = |why: String| {
-        Error::invalid_input(format!("{file}: {why}"))
-            .with_hint("write it anew: `palette-maas plan FILE -o json > plan.json`; `delete` and `service` take `--dry-run -o json`")
+/// Whether this is the text of a saved plan.
+pub(crate) fn is_plan(text: &str) -> bool {
+    let has_agreement = |plans: Value| {
+        let first = plans.get(0).unwrap_or(&plans);
+        first["agreement"].is_object()
     };
+    text.contains("agreement") && read_tree(text).is_ok_and(|tree| has_agreement(tree.to_json()))
+}
+
+/// Saves plans for `--plan`.
+pub(crate) fn save(path: &Path, plans: &[impl Serialize]) -> Result<(), Error> {
+    let file = path.display();
+    let failed = |why: String| Error::invalid_input(format!("cannot write {file}: {why}"));
+    let text = match plans {
+        [plan] => serde_json::to_string_pretty(plan),
+        plans => serde_json::to_string_pretty(plans),
+    };
+    let text = text.map_err(|error| failed(error.to_string()))? + "\n";
+    std::fs::write(path, text).map_err(|error| failed(error.to_string()))
+}
+
+/// Removes the plan that a new one is to replace, so that nobody applies it if no new one comes about. Any other file is refused, such as the document.
+pub(crate) fn discard(path: &Path) -> Result<(), Error> {
+    let is_empty = |file: std::fs::Metadata| file.len() == 0;
+    if path.metadata().map_or(true, is_empty) {
+        return Ok(());
+    }
+    let (text, file) = text_of(path)?;
+    if !is_plan(&text) {
+        let error = Error::invalid_input(format!("{file} exists, and is no plan"));
+        return Err(error.with_hint("name another file with --out"));
+    }
+    let failed = |error| Error::invalid_input(format!("cannot replace {file}: {error}"));
+    std::fs::remove_file(path).map_err(failed)
+}
+
+fn agreements(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
+    let hint = "write it anew: `palette-maas plan FILE --out plan.json`; `delete` and `service` take `--dry-run -o json`";
+    let (text, file) = text_of(path).map_err(|error| error.with_hint(hint))?;
+    let refused = |why: String| Error::invalid_input(format!("{file}: {why}")).with_hint(hint);
     let tree = read_tree(&text).map_err(|error| error.in_file(&file))?;
     let plans = match tree.to_json() {
         Value::Array(plans) => plans,
@@ -68,9 +102,10 @@ fn agreements(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
     let planned: Vec<&str> = agreements.iter().map(|it| &*it.name).collect();
     if planned != names {
         let (planned, names) = (planned.join(", "), names.join(", "));
-        return Err(refused(format!(
-            "the plan is about {planned}, not about {names}"
-        )));
+        return Err(refused(match &*names {
+            "" => format!("the plan is about {planned}, of which nothing is there"),
+            names => format!("the plan is about {planned}, not about {names}"),
+        }));
     }
     Ok(agreements)
 }

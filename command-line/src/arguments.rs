@@ -250,6 +250,7 @@ pub(crate) struct InitArguments {
 pub(crate) enum Kind {
     Cluster,
     Gateway,
+    #[value(alias = "pool")]
     Pools,
 }
 
@@ -342,6 +343,9 @@ pub(crate) enum PoolsCommand {
         /// The pool, which can be left out where only one can be scaled, and the number of its machines
         #[arg(value_name = "POOL SIZE", num_args = 1..=2, required = true)]
         wanted: Vec<String>,
+        /// Nothing is asked here; `scale` of a cluster takes it
+        #[arg(short, long, hide = true)]
+        yes: bool,
     },
     /// Have machines left alone: neither replaced nor given back nor taken
     #[command(

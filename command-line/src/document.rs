@@ -43,6 +43,12 @@ pub(crate) fn text_of(path: &Path) -> Result<(String, String), Error> {
     read.map_err(|error| {
         let message = format!("cannot read {file}: {error}");
         Error::invalid_input(message).with_hint(match error.kind() {
+            ErrorKind::NotFound if file.contains("pools") => {
+                "`palette-maas init pools` writes a document"
+            }
+            ErrorKind::NotFound if file.contains("gateway") => {
+                "`palette-maas init gateway` writes a document"
+            }
             ErrorKind::NotFound => "`palette-maas init cluster` writes a document",
             ErrorKind::PermissionDenied => "let your user read it, or name another file",
             _ => "name another file",

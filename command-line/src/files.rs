@@ -9,6 +9,7 @@ use lifecycle_driver::document::read_trees;
 use sdk_transport::Error;
 use serde_json::json;
 
+use crate::agreed::is_plan;
 use crate::document::{text_of, warn};
 
 /// Endings of the names of documents.
@@ -81,13 +82,19 @@ fn read(path: &Path, recursive: bool) -> Result<Read, Error> {
             return Err(Error::invalid_input(message)
                 .with_hint("`kubectl apply -f` takes them; `palette-maas manifests --read` makes a document of a cluster of Cluster API"));
         }
+        if is_plan(&text) {
+            let hint = format!("name its document, too: `palette-maas apply FILE --plan {file}`");
+            return Err(
+                Error::invalid_input(format!("{file} is a plan, no document")).with_hint(hint),
+            );
+        }
         return Ok(AnyDocument::parse_all(&text, &file));
     }
     let mut documents = Vec::new();
     for file in files_in(path, recursive)? {
         let (text, file) = text_of(&file)?;
         // They lie beside documents that name them.
-        if is_of_kubernetes(&text) || text.starts_with("#cloud-config") {
+        if is_of_kubernetes(&text) || is_plan(&text) || text.starts_with("#cloud-config") {
             say!("{file} is left out: it is no document");
         } else {
             documents.extend(AnyDocument::parse_all(&text, &file));

@@ -284,6 +284,19 @@ fn phrase(resource: &str, words: &[OsString]) -> Option<Vec<OsString>> {
         {
             to_words(&["machine", "update", name, "--zone", zone])
         }
+        // `machines` has calls of these names for several at once.
+        ("machine", "deploy" | "power_parameters", [name]) if name.parse::<u32>().is_err() => {
+            to_words(&["machine", &call, name])
+        }
+        ("machine", "add_tag" | "remove_tag", names @ [_, _, ..]) if matches!(options, [option, _] if option == "--tag") =>
+        {
+            let sign = if call == "add_tag" {
+                "--add"
+            } else {
+                "--remove"
+            };
+            return Some(nodes(sign, options[1].to_str()?, names));
+        }
         ("machine", each, names @ [_, _, ..]) if EACH.contains(&each) => {
             to_words(&[&["machines", &format!("{each}-each")], names].concat())
         }

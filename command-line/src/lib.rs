@@ -55,6 +55,7 @@ mod secrets;
 mod servers;
 mod service;
 mod session;
+mod shell;
 mod simulate;
 mod site;
 mod spelling;
@@ -79,6 +80,7 @@ use crate::format::{Format, Writing};
 use crate::output::Output;
 use crate::progress::LogFormat;
 use crate::session::{Session, Stop};
+use crate::shell::Shell;
 
 /// Runs the command with these arguments, without the program's own name, and gives its exit code.
 ///
@@ -92,7 +94,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         Err(error) => {
             if simulate::is_meant(&words, &error) {
                 // Whoever reads it may go away.
-                let _ = simulate::forget_servers(&Output::new(Writing::default()));
+                let _ = simulate::forget_servers(&Output::new(Writing::default()), Shell::usual());
             }
             return refuse(&error);
         }
@@ -163,8 +165,10 @@ async fn carry_out(command: Command, call: Option<Call>, session: &Session) -> R
     if let Some(call) = call {
         return call.run(session).await;
     }
-    if matches!(&command, Command::Simulate(arguments) if !arguments.stop) {
-        simulate::forget_servers(&session.output)?;
+    if let Command::Simulate(arguments) = &command
+        && !arguments.stop
+    {
+        simulate::forget_servers(&session.output, arguments.shell)?;
     }
     if session.output.format == Some(Format::Html) && !matches!(command, Command::Plan(_)) {
         let error = Error::invalid_input("only `palette-maas plan` writes HTML");

@@ -215,7 +215,7 @@ const METRICS: &str = "application/openmetrics-text; version=1.0.0; charset=utf-
 pub(crate) fn address(text: &str) -> Result<SocketAddr, String> {
     let text = match text.strip_prefix(':') {
         Some(port) => format!("0.0.0.0:{port}"),
-        None => text.to_owned(),
+        None => text.replace("localhost:", "127.0.0.1:"),
     };
     let expected = "expected an address and a port, such as 127.0.0.1:9090 or :9090";
     text.parse().map_err(|_| expected.to_owned())

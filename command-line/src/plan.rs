@@ -1,6 +1,7 @@
 //! Whether documents can be applied, and what that would do. Nothing is changed.
 
 use std::fmt::{self, Display, Formatter};
+use std::path::PathBuf;
 
 use clap::Args;
 use lifecycle_core::{Plan, duration_text};
@@ -9,6 +10,7 @@ use lifecycle_driver::{Look, Preflight};
 use sdk_transport::{Error, ErrorKind};
 use serde::Serialize;
 
+use crate::agreed;
 use crate::answers::{self, Answer, is_for_people};
 use crate::files::Files;
 use crate::format::Format;
@@ -36,6 +38,9 @@ pub(crate) struct PlanArguments {
     /// End with 2 if something is to do
     #[arg(long)]
     detailed_exitcode: bool,
+    /// Also save the plan in this file, for `apply --plan`; if it cannot be carried out, the file is removed
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
     #[command(flatten)]
     through: Through,
 }
@@ -45,6 +50,7 @@ impl PlanArguments {
         Self {
             files,
             detailed_exitcode: false,
+            out: None,
             through,
         }
     }
@@ -66,6 +72,7 @@ pub(crate) async fn check(session: &Session, arguments: CheckArguments) -> Resul
 }
 
 pub(crate) async fn plan(session: &Session, arguments: PlanArguments) -> Result<(), Stop> {
+    arguments.out.as_deref().map(agreed::discard).transpose()?;
     let documents = arguments.files.read()?;
     let through = &arguments.through;
     options::check(&[through.given()], documents.iter().map(Some))?;
@@ -98,6 +105,9 @@ pub(crate) async fn plan(session: &Session, arguments: PlanArguments) -> Result<
         (true, true) => 2,
         (true, false) => 0,
     };
+    if let Some(file) = arguments.out.filter(|_| is_possible) {
+        agreed::save(&file, &planned)?;
+    }
     match session.output.format {
         Some(Format::Html) if previews().all(|it| it.is_ok()) => {
             answers::ended(session.output.text(&page(&chapters)), code)

@@ -119,7 +119,7 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
             driver.readmit(&name, &machine).await?;
             say!("{name} can take {machine} again.");
         }
-        PoolsCommand::Scale { name, wanted } => {
+        PoolsCommand::Scale { name, wanted, .. } => {
             let (pool, size) = pool_and_size(&wanted, "pools scale lab workers 5")?;
             let name = name_of(&driver, &name).await?;
             let pool = driver.scale(&name, pool.as_deref(), size).await?;

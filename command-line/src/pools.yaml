@@ -11,6 +11,9 @@ max_concurrent_deploys: 10
 pools:
   - name: workers
     size: 1
+    # Between these two `palette-maas pools scale` gives it another size, without this document.
+    # min_size: 1
+    # max_size: 10
     # Machines must meet all of this; each condition can be left out.
     # There are: @pools
     machines:

@@ -90,7 +90,15 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
             servers.preview_repair(&options).await
         };
         let named = session.named(&arguments.through, (&name, document), look);
-        let (driver, preview) = named.await?;
+        let (driver, preview) =
+            named.await.map_err(|error| {
+                match (error.kind(), document) {
+            (ErrorKind::NotFound, None) if options.machines.is_empty() => error.with_hint(format!(
+                "if that is a worker of a cluster: `palette-maas repair CLUSTER --machine {name}`"
+            )),
+            _ => error,
+        }
+            })?;
         if let Some(metrics) = session.metrics() {
             metrics.count(&driver, &name);
         }

@@ -25,7 +25,7 @@ use crate::value::duration;
 #[command(group(ArgGroup::new("what").required(true).args(["reboot", "test"])))]
 pub(crate) struct ServiceArguments {
     /// The document of machine pools, or a cluster whose workers are meant
-    #[arg(value_parser = NonEmptyStringValueParser::new())]
+    #[arg(value_name = "FILE|CLUSTER", value_parser = NonEmptyStringValueParser::new())]
     name: String,
     /// Restart the servers
     #[arg(long)]

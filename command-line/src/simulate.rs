@@ -15,6 +15,7 @@ use url::{Host, Url};
 use crate::output::Output;
 use crate::servers::{Servers, VARIABLES, environment};
 use crate::session::{Session, Stop};
+use crate::shell::Shell;
 
 #[derive(Args, Debug)]
 pub(crate) struct SimulateArguments {
@@ -41,6 +42,9 @@ pub(crate) struct SimulateArguments {
     /// Serve HTTPS with a certificate of its own authority
     #[arg(long)]
     tls: bool,
+    /// The shell that reads the variables
+    #[arg(long, value_enum, default_value_t = Shell::usual())]
+    pub(crate) shell: Shell,
     /// Go on in the background, until `simulate --stop`
     #[arg(long, conflicts_with = "stop")]
     background: bool,
@@ -49,16 +53,9 @@ pub(crate) struct SimulateArguments {
     pub(crate) stop: bool,
 }
 
-/// Begins the last line, which a shell skips.
-const END: char = '#';
-
 /// Writes the first line, after which a shell knows no servers: whatever ends the start, `eval` never leaves it with those that it had before.
-pub(crate) fn forget_servers(output: &Output) -> Result<(), Stop> {
-    let empty = VARIABLES.map(|name| format!("{name}=")).join(" ");
-    // fish has `set -e` for `unset`.
-    let unset =
-        "command -v unset >/dev/null && unset PALETTE_MAAS_PROFILE || set -e PALETTE_MAAS_PROFILE";
-    output.text(&format!("export {empty}; {unset}"))
+pub(crate) fn forget_servers(output: &Output, shell: Shell) -> Result<(), Stop> {
+    output.text(&shell.forget(&VARIABLES, "PALETTE_MAAS_PROFILE"))
 }
 
 /// Whether servers were to be started by what cannot be understood.
@@ -92,9 +89,9 @@ pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Resu
     let testbed = builder.start().await.map_err(failed)?;
     let mut lines = String::new();
     for (name, value) in testbed.environment().map_err(failed)? {
-        lines.push_str(&format!("export {name}={}\n", quoted(&value)));
+        lines.push_str(&(arguments.shell.set(name, &value) + "\n"));
     }
-    lines.push(END);
+    lines.push_str(arguments.shell.comment());
     lines.push_str(" Ctrl-C or `palette-maas simulate --stop` ends the servers");
     session.output.text(&lines)?;
     testbed.asked_to_stop().await;
@@ -117,10 +114,8 @@ fn region(file: &Path) -> Result<SavedRegion, Error> {
     })
 }
 
-/// Text as a word of a shell.
-fn quoted(text: &str) -> String {
-    format!("'{}'", text.replace('\'', r"'\''"))
-}
+#[cfg(windows)]
+const CREATE_NEW_PROCESS_GROUP: u32 = 0x200;
 
 /// Starts this program again, and leaves it running once it has said where its servers are.
 async fn begin(session: &Session, arguments: &SimulateArguments) -> Result<(), Stop> {
@@ -135,6 +130,7 @@ async fn begin(session: &Session, arguments: &SimulateArguments) -> Result<(), S
         .args(["--port", &arguments.port.to_string()])
         .args(["--seed", &arguments.seed.to_string()])
         .args(["--machines", &arguments.machines.to_string()])
+        .args(["--shell", arguments.shell.name()])
         .args(arguments.tls.then_some("--tls"))
         .args(
             arguments
@@ -148,11 +144,14 @@ async fn begin(session: &Session, arguments: &SimulateArguments) -> Result<(), S
     // A Ctrl-C in this terminal is not for it.
     #[cfg(unix)]
     std::os::unix::process::CommandExt::process_group(&mut command, 0);
+    #[cfg(windows)]
+    std::os::windows::process::CommandExt::creation_flags(&mut command, CREATE_NEW_PROCESS_GROUP);
     let failed = |why: String| Error::invalid_input(format!("the servers do not start: {why}"));
     let mut child = command.spawn().map_err(|error| failed(error.to_string()))?;
     let (out, err) = (child.stdout.take(), child.stderr.take());
     let mut starting = Starting(Some(child));
-    let said = tokio::task::spawn_blocking(move || said(out, err)).await;
+    let end = arguments.shell.comment();
+    let said = tokio::task::spawn_blocking(move || said(out, err, end)).await;
     match said.unwrap_or_else(|error| Err(error.to_string())) {
         Ok(lines) => {
             starting.0 = None;
@@ -173,15 +172,15 @@ impl Drop for Starting {
     }
 }
 
-/// The lines that name the servers once they run; else why they do not.
-fn said(out: Option<impl Read>, err: Option<impl Read>) -> Result<String, String> {
+/// The lines that name the servers once they run, up to one that begins with `end`; else why they do not.
+fn said(out: Option<impl Read>, err: Option<impl Read>, end: &str) -> Result<String, String> {
     let mut lines = String::new();
     // The first one was written here already.
     let said = out.into_iter().flat_map(|out| BufReader::new(out).lines());
     for line in said.skip(1) {
         let line = line.map_err(|error| error.to_string())?;
-        if line.starts_with(END) {
-            return Ok(lines + "# `palette-maas simulate --stop` ends the servers");
+        if line.starts_with(end) {
+            return Ok(lines + end + " `palette-maas simulate --stop` ends the servers");
         }
         lines.push_str(&line);
         lines.push('\n');

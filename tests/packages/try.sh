@@ -30,10 +30,10 @@ show() {
 first_commands() {
     show "$@" --version
     if [ -z "$emulated" ]; then
-        eval "$("$@" simulate --background --speed 1000)"
+        eval "$("$@" simulate --background --speed 1000 --shell sh)"
     else
         # An emulated program cannot start itself again.
-        "$@" simulate --speed 1000 >servers 2>errors </dev/null &
+        "$@" simulate --speed 1000 --shell sh >servers 2>errors </dev/null &
         until grep --quiet '^#' servers; do
             kill -0 $!
             sleep 1

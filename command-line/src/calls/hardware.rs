@@ -66,7 +66,8 @@ pub(super) fn arguments(class: &str, call: &Definition) -> Vec<Arg> {
                 "The address of the controller that switches it (BMC)",
             )
             .aliases(["bmc-address", "power-address", "ipmi"]),
-            age("Only deployed machines that were installed so long ago, such as `30d`"),
+            age("Only deployed machines that were installed so long ago, such as `30d`")
+                .aliases(["deployed-before", "installed-before"]),
         ],
         IMAGES => vec![age(
             "Only images whose newest version is so old, such as `30d`",

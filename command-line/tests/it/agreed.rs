@@ -57,6 +57,29 @@ async fn a_yes_is_for_what_was_shown() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_plan_is_shown_and_saved_at_once() {
+    let (testbed, folder) = region().await;
+    let palette_maas = |words: &str| {
+        let words: Vec<&str> = words.split(' ').collect();
+        run(at(&testbed, folder.path(), &words))
+    };
+    let (code, out, err) = palette_maas("plan two.yaml --out lab.json").await;
+    assert!(code == 0 && out.contains("lab will be"), "{out}{err}");
+    let (code, _, err) = palette_maas("apply lab.json").await;
+    assert!(code == 1 && err.contains("FILE --plan lab.json"), "{err}");
+    let (code, _, err) = palette_maas("apply two.yaml --plan lab.json").await;
+    assert_eq!(code, 0, "{err}");
+    assert_eq!(servers(&testbed, folder.path()).await, 2);
+
+    let (code, _, err) = palette_maas("plan one.yaml --out one.yaml").await;
+    assert!(code == 1 && err.contains("is no plan"), "{err}");
+    assert!(folder.path().join("one.yaml").exists());
+    // The next job must not find the plan of an earlier one.
+    assert_eq!(palette_maas("plan none.yaml --out lab.json").await.0, 1);
+    assert!(!folder.path().join("lab.json").exists());
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn one_job_writes_a_plan_and_the_next_applies_it() {
     let (testbed, folder) = region().await;
     let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));

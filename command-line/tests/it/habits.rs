@@ -48,6 +48,18 @@ async fn commands_are_understood_as_other_programs_taught_them() {
         ("maas machine set-zone node03 zone-b", "zone-b\n"),
         ("maas machine deploy node03 --os jammy --wait", "Deployed\n"),
         ("maas machine deploy node06 jammy --wait", "Deployed\n"),
+        (
+            "maas machines deploy node09 --os jammy --wait",
+            "Deployed\n",
+        ),
+        ("maas machines power-parameters node09", "power_address"),
+        (
+            "maas machines add-tag node10 node11 --tag fleet",
+            "added: 2",
+        ),
+        ("maas machines commission static-new --wait", "Ready\n"),
+        ("maas machines list --deployed-before 1s", "node09 "),
+        ("init pool web --write -", "name: web"),
         ("maas machine reboot node03", "node03\n"),
         ("maas machine power off node06", "node06\n"),
         ("release node06 --wait", "Ready\n"),
