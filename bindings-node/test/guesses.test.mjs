@@ -43,6 +43,22 @@ describe('on simulated servers', () => {
     await assert.rejects(client.zones.create({ description: 'without a name' }), { code: 'INVALID_INPUT', message: /`name`/ });
   });
 
+  test('so may several such values, and what every call takes', async () => {
+    const range = { kind: 'reserved', start_ip: '10.77.0.2', end_ip: '10.77.0.9', comment: 'switches' };
+    await assert.rejects(client.ipRanges.create({ ...range, signal: AbortSignal.abort(new Error('enough')) }), { message: /enough/ });
+    assert.equal((await client.ipRanges.create(range)).comment, 'switches');
+  });
+
+  test('fields are found under the names that people guess', async () => {
+    const machine = await client.machines.find('node01');
+    assert.deepEqual([machine.memory_mib, machine.interfaces, machine.block_devices], [machine.memory, machine.interface_set, machine.blockdevice_set]);
+    assert.ok(machine.memory_mib > 0 && !JSON.stringify(machine).includes('memory_mib'));
+    const [profile] = await new palette.Client().clusterProfiles.list();
+    assert.deepEqual([profile.name, profile.uid, profile.version], [profile.metadata.name, profile.metadata.uid, profile.spec.version]);
+    profile.name = 'mine';
+    assert.equal({ ...profile }.name, 'mine');
+  });
+
   test('a document is written in code', async () => {
     const pools = new PoolsDocument({ name: 'lab', pools: [{ name: 'storage', size: 1, image: 'ubuntu/jammy' }] });
     assert.equal(pools.schema_version, 1);

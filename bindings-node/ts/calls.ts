@@ -78,6 +78,7 @@ export abstract class Calls {
 
   async #send(name: string, given: object, options: Options, settings?: CallOptions | null, hearing?: Hearing): Promise<unknown> {
     [options, settings] = apart(options, settings);
+    [given, settings] = apart(given, settings);
     const [missing] = Object.entries(given).find(([, value]) => value === undefined) ?? [];
     // A list or a flag that is left out would be empty: no tags, not paused.
     if (missing !== undefined) throw invalidInput(`\`${missing}\` is missing`);

@@ -261,6 +261,7 @@ export function checked(options: OperationLimits | null | undefined, known = ['s
 
 /** What is wanted of an operation whose own options stand beside its limits. */
 function withLimits(document: object, own: object, options?: OperationOptions): Wanted {
+  if ('plan' in optionsOf(own)) throw invalidInput('`plan` is no option here', 'a preview that somebody has agreed to is given as `agreed`');
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (APPLY_LIMITS.includes(name) ? limits : others)[name] = value;

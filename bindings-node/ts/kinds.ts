@@ -7,14 +7,14 @@ type RecordName = string | Record<string, string>;
 
 interface Described {
   answers: Record<string, RecordName>;
-  records: Record<string, { kinds: string[]; fields: Record<string, RecordName>; type: string | null }>;
+  records: Record<string, { kinds: string[]; fields: Record<string, RecordName>; also: [name: string, place: string][] }>;
 }
 
 interface Kind {
   kinds: string[];
   fields: [name: string, record: RecordName][];
-  /** Gives the field that the server calls `type`, where it has another name here. */
-  type: PropertyDescriptor | undefined;
+  /** Other names of its fields. */
+  also: PropertyDescriptorMap | undefined;
 }
 
 interface Kinds {
@@ -32,9 +32,9 @@ function kindsOf(api: string): Kinds {
   let kinds = apis.get(api);
   if (kinds === undefined) {
     const { answers, records } = JSON.parse(described(api)) as Described;
-    const entries = Object.entries(records).map(([name, { kinds, fields, type }]): [string, Kind] => [
+    const entries = Object.entries(records).map(([name, { kinds, fields, also }]): [string, Kind] => [
       name,
-      { kinds, fields: Object.entries(fields), type: type === null ? undefined : alias(type) },
+      { kinds, fields: Object.entries(fields), also: also.length === 0 ? undefined : Object.fromEntries(also.map(alias)) },
     ]);
     kinds = { answers, records: new Map(entries) };
     apis.set(api, kinds);
@@ -43,14 +43,19 @@ function kindsOf(api: string): Kinds {
 }
 
 /** Another name for a field: nobody who lists the fields meets it twice. */
-function alias(field: string): PropertyDescriptor {
-  return {
+function alias([name, place]: [string, string]): [string, PropertyDescriptor] {
+  const way = place.split('/');
+  return [name, {
     configurable: true,
     enumerable: false,
-    get(this: Record<string, unknown>) {
-      return this[field];
+    get(this: unknown) {
+      return way.reduce((within, field) => (within as Record<string, unknown> | undefined)?.[field], this);
     },
-  };
+    // A program may have given the object a field of this name itself.
+    set(this: object, value: unknown) {
+      Object.defineProperty(this, name, { value, configurable: true, enumerable: true, writable: true });
+    },
+  }];
 }
 
 /** @internal Remembers what the objects in the answer to a call are. */
@@ -70,7 +75,8 @@ function see(value: unknown, record: RecordName, records: Kinds['records']): voi
   const kind = records.get(typeof record === 'string' ? record : (record[String(fields['kind'])] ?? record[''] ?? ''));
   if (kind === undefined) return;
   known.set(value, kind.kinds);
-  if (kind.type !== undefined) Object.defineProperty(value, 'type', kind.type);
+  // What a newer server sends under such a name stays.
+  for (const name in kind.also) if (!(name in value)) Object.defineProperty(value, name, kind.also[name] as PropertyDescriptor);
   for (const [name, inner] of kind.fields) see(fields[name], inner, records);
 }
 

@@ -2085,6 +2085,10 @@ export interface RepairedServers {
   machines: string[];
   /** Whose they are. */
   name: string;
+  /** Those of servers that could not be, and whose place others have taken. */
+  replaced: string[];
+  /** Those of servers that did not answer, and with which nothing may be done. */
+  silent: string[];
   /** What it says, in words. */
   toString(): string;
 }

@@ -265,7 +265,7 @@ impl Model {
         self.part.value()
     }
 
-    /// What refers to this object in a call: its kinds, its key and its number. What has no key comes whole.
+    /// What refers to this object in a call: its kinds, its key and its numbers. What has no key comes whole.
     pub(crate) fn reference(&self) -> PyResult<Value> {
         let record = (self.record)();
         let mut reference = Map::from_iter([(KIND.to_owned(), record.kinds().into())]);
@@ -275,7 +275,8 @@ impl Model {
             }
             return Ok(reference.into());
         };
-        for path in ["id", key] {
+        let number = record.tag.map(|(_, number)| number);
+        for path in ["id", key].into_iter().chain(number) {
             let found = part(self.part.text().as_bytes(), path).map_err(|error| raise(&error))?;
             if let Some(found) = found {
                 put(

@@ -167,3 +167,43 @@ def test_a_machine_that_is_gone_costs_no_list_of_all(bed: testbed.Testbed, clien
             client.machines.get(name)
     lists = [request for request in bed.history()[before:] if request["path"].endswith("/machines/")]
     assert all("hostname" in str(request["query"]) for request in lists)
+
+
+def test_fields_are_found_under_the_names_that_people_guess(bed: testbed.Testbed, client: maas.Client) -> None:
+    machine = client.machines.find("node01")
+    assert (machine.memory_mib, machine.interfaces, machine.block_devices) == (machine.memory, machine.interface_set, machine.blockdevice_set)
+    assert machine.interfaces[0].type == machine.interfaces[0].kind == "physical"
+    assert not {"memory_mib", "interfaces"} & {*machine.keys(), *machine.to_dict()}
+    [profile, *_] = palette.Client(bed.palette_url, bed.palette_api_key, project="Default").cluster_profiles.list()
+    assert (profile.name, profile.uid, profile.version) == (profile.metadata.name, profile.metadata.uid, profile.spec.version)
+    with pytest.raises(AttributeError, match="did you mean 'query_power_state'"):
+        client.machine(machine).power_state()  # type: ignore[attr-defined]
+
+
+def test_a_vlan_is_taken_in_the_place_of_its_tag(client: maas.Client) -> None:
+    fabric = client.fabrics.create(name="by-object")
+    vlan = client.vlans(fabric).create(100)
+    assert client.vlans(fabric).get(vlan) == vlan
+    client.vlans(fabric).delete(vlan)
+    assert [it.vid for it in client.vlans(fabric).list()] == [0]
+    client.fabrics.delete(fabric)
+
+
+def test_dicts_within_a_document_have_attributes_too() -> None:
+    fields: dict[str, Any] = {"name": "lab", "pools": [{"name": "storage", "size": 1, "image": "ubuntu/jammy", "machines": {"min_cpu": 4}}]}
+    for document in (pools.PoolsDocument(fields), pools.PoolsDocument(**fields), pools.PoolsDocument.from_dict(fields)):  # type: ignore[call-arg]
+        assert document == fields and document.pools[0].machines.min_cpu == 4
+        document.pools[0].size = 2
+        assert "size: 2" in document.to_yaml()
+    with pytest.raises(AttributeError, match="no field 'workers'; it has .*pools"):
+        document.workers  # type: ignore[attr-defined]  # noqa: B018
+
+
+def test_a_deployment_is_made_to_fail_by_the_id_of_its_machine() -> None:
+    with testbed.start(speed=3000, healthy=True) as bed, testbed.environment(bed):
+        client = maas.Client.from_env()
+        machine = client.machines.allocate()
+        bed.fail_next_deploy(machine.system_id, "no disk")
+        client.machine(machine).deploy()
+        with pytest.raises(maas.FailedStateError, match="no disk"):
+            client.machine(machine).wait_deployed()

@@ -257,6 +257,10 @@ fn unauthorized(body: &Said) -> Failure {
 fn forbidden(call: &Call, body: &Said) -> Failure {
     let failure = body.failure(ErrorKind::Forbidden, "the user may not do this");
     match body {
+        Said::Nothing if call.operation.ends_with(".mark_broken") => hinted(
+            failure,
+            "only the owner of a machine may mark it as broken: allocate a free one first",
+        ),
         Said::Nothing if call.request.uri().path().contains("/machines/") => hinted(
             failure,
             "the machine may be locked (unlock it first) or another user's, or this needs an administrator",

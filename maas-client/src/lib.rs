@@ -131,6 +131,9 @@ pub use constraint::{DiskConstraint, InterfaceConstraint};
 pub use failure::is_gone;
 #[doc(no_inline)]
 pub use option_names::*;
+
+/// The status of a machine, under the name that it has in Python and JavaScript.
+pub use self::NodeStatus as MachineStatus;
 pub use options::{CommaList, Fields};
 pub use request::Body;
 pub use upload::UploadOptions;

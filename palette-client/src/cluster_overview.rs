@@ -10,7 +10,11 @@ use crate::{
 };
 
 /// A cluster at a glance. Mirrors `v1SpectroClusterUidSummary`.
-#[model(key = "metadata/uid", names(crate::Cluster))]
+#[model(
+    key = "metadata/uid",
+    names(crate::Cluster),
+    also(state = "status/state")
+)]
 pub struct ClusterOverview {
     /// Name, uid, labels.
     pub metadata: Metadata,
@@ -163,7 +167,11 @@ pub struct KubeMeta {
 }
 
 /// A cluster in a list. Mirrors `v1SpectroClusterSummary`.
-#[model(key = "metadata/uid", names(crate::Cluster))]
+#[model(
+    key = "metadata/uid",
+    names(crate::Cluster),
+    also(state = "status/state")
+)]
 pub struct ClusterSummary {
     /// Name, uid, labels.
     pub metadata: Metadata,

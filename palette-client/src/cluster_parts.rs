@@ -22,6 +22,17 @@ pub struct ClusterUpdate {
 
 #[calls(noun = "cluster", part = "parts")]
 impl ClusterHandle {
+    /// Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+    ///
+    /// # Errors
+    /// As [`ClusterHandle::get`].
+    pub async fn node_pools(&self) -> Result<Vec<crate::NodePool>, Error> {
+        match self.get().await?.cloud_config_uid() {
+            Some(config) => self.client.cloud_config(config).node_pools().await,
+            None => Ok(Vec::new()),
+        }
+    }
+
     /// The machines of all its node pools. Nothing while the cluster is being prepared.
     ///
     /// # Errors

@@ -30,7 +30,7 @@ pub enum ProfileType {
 }
 
 /// A cluster profile of one version. Mirrors `v1ClusterProfile`.
-#[model(key = "metadata/uid")]
+#[model(key = "metadata/uid", also(version = "spec/version"))]
 pub struct ClusterProfile {
     /// The version of the resource's schema.
     pub api_version: String,
@@ -123,7 +123,11 @@ pub struct ProfilePacks {
 }
 
 /// A profile in a list. Mirrors `v1ClusterProfileSummary`.
-#[model(key = "metadata/uid", names(ClusterProfile))]
+#[model(
+    key = "metadata/uid",
+    names(ClusterProfile),
+    also(version = "spec/version")
+)]
 pub struct ClusterProfileSummary {
     /// Name and uid.
     pub metadata: Metadata,

@@ -91,6 +91,7 @@ impl ClusterHandle {
             let cluster = cluster.clone();
             async move { cluster.newer_events(page).await }
         })
+        .endless()
     }
 
     #[get("/v1/events/components/spectrocluster/{uid}", called = "newest")]

@@ -27,8 +27,6 @@ export interface BlockDevice {
   name: string;
   /** What it is. */
   kind: BlockDeviceType;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: BlockDeviceType;
   /** The UUID, if it is virtual. */
   uuid: string | null;
   /** The path under `/dev`. */
@@ -67,6 +65,8 @@ export interface BlockDevice {
   unchanged: boolean;
   /** Its path on the server. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: BlockDeviceType;
 }
 
 /** Beside name, size and block size, what a new disk has: model and serial number, or a lasting path. */
@@ -141,18 +141,12 @@ export class BlockDevices extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
-  create(
-    name: string | ({ name: string; size: number; block_size: number } & CreateBlockDevice),
-    size: number,
-    block_size: number,
-    options?: CreateBlockDevice & CallOptions,
-    call?: CallOptions,
-  ): Promise<BlockDevice>;
+  create(given: ({ name: string; size: number; block_size: number } & CreateBlockDevice & CallOptions)): Promise<BlockDevice>;
   create(name: string, size: number, block_size: number, options?: CreateBlockDevice & CallOptions, call?: CallOptions): Promise<BlockDevice>;
   async create(
-    name: string | ({ name: string; size: number; block_size: number } & CreateBlockDevice),
-    size: number,
-    block_size: number,
+    name: string | ({ name: string; size: number; block_size: number } & CreateBlockDevice & CallOptions),
+    size?: number,
+    block_size?: number,
     options?: CreateBlockDevice & CallOptions,
     call?: CallOptions,
   ): Promise<BlockDevice> {

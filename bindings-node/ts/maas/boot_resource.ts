@@ -22,8 +22,6 @@ export interface BootResource {
   id: number;
   /** Where it came from. */
   kind: BootResourceType;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: BootResourceType;
   /** The name: operating system and release (`ubuntu/jammy`), or that of an uploaded image without `custom/`. */
   name: string;
   /** The architecture with the kind of hardware, e.g. `amd64/ga-22.04`. */
@@ -44,6 +42,8 @@ export interface BootResource {
   sets: Record<string, BootResourceSet>;
   /** Its path on the server. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: BootResourceType;
 }
 
 /** A file of an image. */
@@ -136,16 +136,11 @@ export class BootResources extends Calls {
    *
    * @throws `BAD_REQUEST` names the refused fields.
    */
-  create(
-    name: string | ({ name: string; architecture: string } & CreateBootResource),
-    architecture: string,
-    options?: CreateBootResource & CallOptions,
-    call?: CallOptions,
-  ): Promise<BootResource>;
+  create(given: ({ name: string; architecture: string } & CreateBootResource & CallOptions)): Promise<BootResource>;
   create(name: string, architecture: string, options?: CreateBootResource & CallOptions, call?: CallOptions): Promise<BootResource>;
   async create(
-    name: string | ({ name: string; architecture: string } & CreateBootResource),
-    architecture: string,
+    name: string | ({ name: string; architecture: string } & CreateBootResource & CallOptions),
+    architecture?: string,
     options?: CreateBootResource & CallOptions,
     call?: CallOptions,
   ): Promise<BootResource> {
@@ -210,18 +205,12 @@ export class BootResources extends Calls {
    * @throws `INVALID_INPUT` if the file cannot be read, `BAD_REQUEST` if the server refuses name, architecture or
    * type.
    */
-  upload(
-    name: string | ({ name: string; architecture: string; path: string } & UploadOptions),
-    architecture: string,
-    path: string,
-    options?: UploadOptions & CallOptions,
-    call?: CallOptions,
-  ): Promise<BootResource>;
+  upload(given: ({ name: string; architecture: string; path: string } & UploadOptions & CallOptions)): Promise<BootResource>;
   upload(name: string, architecture: string, path: string, options?: UploadOptions & CallOptions, call?: CallOptions): Promise<BootResource>;
   async upload(
-    name: string | ({ name: string; architecture: string; path: string } & UploadOptions),
-    architecture: string,
-    path: string,
+    name: string | ({ name: string; architecture: string; path: string } & UploadOptions & CallOptions),
+    architecture?: string,
+    path?: string,
     options?: UploadOptions & CallOptions,
     call?: CallOptions,
   ): Promise<BootResource> {

@@ -188,13 +188,13 @@ export class BootSources extends Calls {
    * @throws Those of any call.
    */
   create(
-    url: string | ({ url: string } & CreateBootSource),
+    url: string | ({ url: string } & CreateBootSource & CallOptions),
     options?: CreateBootSource & CallOptions,
     call?: CallOptions,
   ): Promise<BootSource>;
   create(url: string, options?: CreateBootSource & CallOptions, call?: CallOptions): Promise<BootSource>;
   async create(
-    url: string | ({ url: string } & CreateBootSource),
+    url: string | ({ url: string } & CreateBootSource & CallOptions),
     options?: CreateBootSource & CallOptions,
     call?: CallOptions,
   ): Promise<BootSource> {

@@ -341,12 +341,7 @@ export abstract class ClientCalls extends AnyClient {
    *
    * @throws `UNAUTHORIZED` if they do not fit, `NOT_FOUND` if users log in through an identity provider.
    */
-  logIn(
-    username: string | ({ username: string; password: string | Secret } & { name?: string | undefined }),
-    password: string | Secret,
-    options?: { name?: string | undefined } & CallOptions,
-    call?: CallOptions,
-  ): Promise<Secret>;
+  logIn(given: ({ username: string; password: string | Secret } & { name?: string | undefined } & CallOptions)): Promise<Secret>;
   logIn(
     username: string,
     password: string | Secret,
@@ -354,8 +349,8 @@ export abstract class ClientCalls extends AnyClient {
     call?: CallOptions,
   ): Promise<Secret>;
   async logIn(
-    username: string | ({ username: string; password: string | Secret } & { name?: string | undefined }),
-    password: string | Secret,
+    username: string | ({ username: string; password: string | Secret } & { name?: string | undefined } & CallOptions),
+    password?: string | Secret,
     options?: { name?: string | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<Secret> {

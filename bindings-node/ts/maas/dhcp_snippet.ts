@@ -104,16 +104,11 @@ export class DhcpSnippets extends Calls {
    *
    * @throws `BAD_REQUEST` if the DHCP server does not understand it.
    */
-  create(
-    name: string | ({ name: string; value: string } & CreateDhcpSnippet),
-    value: string,
-    options?: CreateDhcpSnippet & CallOptions,
-    call?: CallOptions,
-  ): Promise<DhcpSnippet>;
+  create(given: ({ name: string; value: string } & CreateDhcpSnippet & CallOptions)): Promise<DhcpSnippet>;
   create(name: string, value: string, options?: CreateDhcpSnippet & CallOptions, call?: CallOptions): Promise<DhcpSnippet>;
   async create(
-    name: string | ({ name: string; value: string } & CreateDhcpSnippet),
-    value: string,
+    name: string | ({ name: string; value: string } & CreateDhcpSnippet & CallOptions),
+    value?: string,
     options?: CreateDhcpSnippet & CallOptions,
     call?: CallOptions,
   ): Promise<DhcpSnippet> {

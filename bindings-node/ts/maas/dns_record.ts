@@ -70,13 +70,7 @@ export class DnsRecords extends Calls {
    *
    * @throws `BAD_REQUEST` if the data does not fit the type, `NOT_FOUND` if there is no such domain.
    */
-  create(
-    fqdn: string | ({ fqdn: string; rrtype: string; rrdata: string } & { ttl?: number | undefined }),
-    rrtype: string,
-    rrdata: string,
-    options?: { ttl?: number | undefined } & CallOptions,
-    call?: CallOptions,
-  ): Promise<DnsRecord>;
+  create(given: ({ fqdn: string; rrtype: string; rrdata: string } & { ttl?: number | undefined } & CallOptions)): Promise<DnsRecord>;
   create(
     fqdn: string,
     rrtype: string,
@@ -85,9 +79,9 @@ export class DnsRecords extends Calls {
     call?: CallOptions,
   ): Promise<DnsRecord>;
   async create(
-    fqdn: string | ({ fqdn: string; rrtype: string; rrdata: string } & { ttl?: number | undefined }),
-    rrtype: string,
-    rrdata: string,
+    fqdn: string | ({ fqdn: string; rrtype: string; rrdata: string } & { ttl?: number | undefined } & CallOptions),
+    rrtype?: string,
+    rrdata?: string,
     options?: { ttl?: number | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<DnsRecord> {

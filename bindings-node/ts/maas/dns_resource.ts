@@ -104,13 +104,13 @@ export class DnsResources extends Calls {
    * @throws `NOT_FOUND` if there is no such domain.
    */
   create(
-    fqdn: string | ({ fqdn: string } & CreateDnsResource),
+    fqdn: string | ({ fqdn: string } & CreateDnsResource & CallOptions),
     options?: CreateDnsResource & CallOptions,
     call?: CallOptions,
   ): Promise<DnsResource>;
   create(fqdn: string, options?: CreateDnsResource & CallOptions, call?: CallOptions): Promise<DnsResource>;
   async create(
-    fqdn: string | ({ fqdn: string } & CreateDnsResource),
+    fqdn: string | ({ fqdn: string } & CreateDnsResource & CallOptions),
     options?: CreateDnsResource & CallOptions,
     call?: CallOptions,
   ): Promise<DnsResource> {

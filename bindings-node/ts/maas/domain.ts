@@ -71,9 +71,17 @@ export class Domains extends Calls {
    *
    * @throws `ALREADY_EXISTS` if there is one of this name.
    */
-  create(name: string | ({ name: string } & CreateDomain), options?: CreateDomain & CallOptions, call?: CallOptions): Promise<Domain>;
+  create(
+    name: string | ({ name: string } & CreateDomain & CallOptions),
+    options?: CreateDomain & CallOptions,
+    call?: CallOptions,
+  ): Promise<Domain>;
   create(name: string, options?: CreateDomain & CallOptions, call?: CallOptions): Promise<Domain>;
-  async create(name: string | ({ name: string } & CreateDomain), options?: CreateDomain & CallOptions, call?: CallOptions): Promise<Domain> {
+  async create(
+    name: string | ({ name: string } & CreateDomain & CallOptions),
+    options?: CreateDomain & CallOptions,
+    call?: CallOptions,
+  ): Promise<Domain> {
     return this._value('Domains.create', named({ name }), options, call);
   }
 

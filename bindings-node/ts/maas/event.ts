@@ -10,8 +10,6 @@ export interface Event {
   id: number;
   /** The type, e.g. `Deployed` or `Node changed status`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** `DEBUG`, `INFO`, `WARNING`, `ERROR`, `CRITICAL` or `AUDIT`. */
   level: string;
   /** What happened, in words; may be empty. */
@@ -24,6 +22,8 @@ export interface Event {
   username: string;
   /** When. */
   created: string | null;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** Which events to ask for. */

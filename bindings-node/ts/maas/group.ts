@@ -76,9 +76,17 @@ export class Groups extends Calls {
    *
    * @throws Those of any call.
    */
-  create(name: string | ({ name: string } & CreateGroup), options?: CreateGroup & CallOptions, call?: CallOptions): Promise<Group>;
+  create(
+    name: string | ({ name: string } & CreateGroup & CallOptions),
+    options?: CreateGroup & CallOptions,
+    call?: CallOptions,
+  ): Promise<Group>;
   create(name: string, options?: CreateGroup & CallOptions, call?: CallOptions): Promise<Group>;
-  async create(name: string | ({ name: string } & CreateGroup), options?: CreateGroup & CallOptions, call?: CallOptions): Promise<Group> {
+  async create(
+    name: string | ({ name: string } & CreateGroup & CallOptions),
+    options?: CreateGroup & CallOptions,
+    call?: CallOptions,
+  ): Promise<Group> {
     return this._value('Groups.create', named({ name }), options, call);
   }
 

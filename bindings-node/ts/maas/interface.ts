@@ -201,8 +201,6 @@ export interface Interface {
   name: string;
   /** What it is. */
   kind: InterfaceType;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: InterfaceType;
   /** The MAC address. */
   mac_address: string | null;
   /** The VLAN; `null` when disconnected. */
@@ -241,6 +239,8 @@ export interface Interface {
   sriov_max_vf: number;
   /** Its path on the server. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: InterfaceType;
 }
 
 /** An interface's connection to a subnet. */
@@ -361,13 +361,13 @@ export class Interfaces extends Calls {
    * @throws `ALREADY_EXISTS` if another interface has this MAC address.
    */
   createPhysical(
-    mac_address: string | ({ mac_address: string } & CreatePhysical),
+    mac_address: string | ({ mac_address: string } & CreatePhysical & CallOptions),
     options?: CreatePhysical & CallOptions,
     call?: CallOptions,
   ): Promise<Interface>;
   createPhysical(mac_address: string, options?: CreatePhysical & CallOptions, call?: CallOptions): Promise<Interface>;
   async createPhysical(
-    mac_address: string | ({ mac_address: string } & CreatePhysical),
+    mac_address: string | ({ mac_address: string } & CreatePhysical & CallOptions),
     options?: CreatePhysical & CallOptions,
     call?: CallOptions,
   ): Promise<Interface> {
@@ -379,12 +379,7 @@ export class Interfaces extends Calls {
    *
    * @throws `BAD_REQUEST` if they are not on the same VLAN, or one has a bond already.
    */
-  createBond(
-    name: string | ({ name: string; parents: Many<number | Pick<Interface, 'id'>> } & CreateBond),
-    parents: Many<number | Pick<Interface, 'id'>>,
-    options?: CreateBond & CallOptions,
-    call?: CallOptions,
-  ): Promise<Interface>;
+  createBond(given: ({ name: string; parents: Many<number | Pick<Interface, 'id'>> } & CreateBond & CallOptions)): Promise<Interface>;
   createBond(
     name: string,
     parents: Many<number | Pick<Interface, 'id'>>,
@@ -392,8 +387,8 @@ export class Interfaces extends Calls {
     call?: CallOptions,
   ): Promise<Interface>;
   async createBond(
-    name: string | ({ name: string; parents: Many<number | Pick<Interface, 'id'>> } & CreateBond),
-    parents: Many<number | Pick<Interface, 'id'>>,
+    name: string | ({ name: string; parents: Many<number | Pick<Interface, 'id'>> } & CreateBond & CallOptions),
+    parents?: Many<number | Pick<Interface, 'id'>>,
     options?: CreateBond & CallOptions,
     call?: CallOptions,
   ): Promise<Interface> {

@@ -87,9 +87,17 @@ export class IpAddresses extends Calls {
    *
    * @throws `BAD_REQUEST` if the user has not reserved it.
    */
-  release(ip: string | ({ ip: string } & ReleaseIpAddress), options?: ReleaseIpAddress & CallOptions, call?: CallOptions): Promise<void>;
+  release(
+    ip: string | ({ ip: string } & ReleaseIpAddress & CallOptions),
+    options?: ReleaseIpAddress & CallOptions,
+    call?: CallOptions,
+  ): Promise<void>;
   release(ip: string, options?: ReleaseIpAddress & CallOptions, call?: CallOptions): Promise<void>;
-  async release(ip: string | ({ ip: string } & ReleaseIpAddress), options?: ReleaseIpAddress & CallOptions, call?: CallOptions): Promise<void> {
+  async release(
+    ip: string | ({ ip: string } & ReleaseIpAddress & CallOptions),
+    options?: ReleaseIpAddress & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('IpAddresses.release', named({ ip }), options, call);
   }
 }

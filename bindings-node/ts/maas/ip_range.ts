@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List } from '../calls.js';
+import { type CallOptions, Calls, type List, named } from '../calls.js';
 import type { Subnet } from './subnet.js';
 import type { User } from './user.js';
 
@@ -33,8 +33,6 @@ export interface IpRange {
   id: number;
   /** What it is for. */
   kind: IpRangeType;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: IpRangeType;
   /** The first address. */
   start_ip: string;
   /** The last address. */
@@ -47,6 +45,8 @@ export interface IpRange {
   comment: string;
   /** Its path on the server. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: IpRangeType;
 }
 
 /** What to change of a range. */
@@ -86,8 +86,16 @@ export class IpRanges extends Calls {
    *
    * @throws `BAD_REQUEST` if one of them is in use, in another range or outside the subnet.
    */
-  async create(kind: IpRangeType, start_ip: string, end_ip: string, options?: CreateIpRange & CallOptions, call?: CallOptions): Promise<IpRange> {
-    return this._value('IpRanges.create', { kind, start_ip, end_ip }, options, call);
+  create(given: ({ kind: IpRangeType; start_ip: string; end_ip: string } & CreateIpRange & CallOptions)): Promise<IpRange>;
+  create(kind: IpRangeType, start_ip: string, end_ip: string, options?: CreateIpRange & CallOptions, call?: CallOptions): Promise<IpRange>;
+  async create(
+    kind: IpRangeType | ({ kind: IpRangeType; start_ip: string; end_ip: string } & CreateIpRange & CallOptions),
+    start_ip?: string,
+    end_ip?: string,
+    options?: CreateIpRange & CallOptions,
+    call?: CallOptions,
+  ): Promise<IpRange> {
+    return this._value('IpRanges.create', named({ kind, start_ip, end_ip }), options, call);
   }
 
   /**

@@ -859,6 +859,12 @@ export interface Machine {
   unchanged: boolean;
   /** Its path on the server. */
   resource_uri: string;
+  /** The same as `memory`. It is not enumerable. */
+  readonly memory_mib: number;
+  /** The same as `interface_set`. It is not enumerable. */
+  readonly interfaces: Interface[];
+  /** The same as `blockdevice_set`. It is not enumerable. */
+  readonly block_devices: BlockDevice[];
 }
 
 /** Something that happened to a machine. */
@@ -1217,8 +1223,18 @@ export class MachineHandle extends Calls {
    * @throws `STATE_CONFLICT` if the machine is neither Ready nor Allocated, `BAD_REQUEST` if the layout does not fit
    * its disks.
    */
-  async setStorageLayout(storage_layout: StorageLayout, options?: StorageLayoutOptions & CallOptions, call?: CallOptions): Promise<Machine> {
-    return this._value('MachineHandle.set_storage_layout', { storage_layout }, options, call);
+  setStorageLayout(
+    storage_layout: StorageLayout | ({ storage_layout: StorageLayout } & StorageLayoutOptions & CallOptions),
+    options?: StorageLayoutOptions & CallOptions,
+    call?: CallOptions,
+  ): Promise<Machine>;
+  setStorageLayout(storage_layout: StorageLayout, options?: StorageLayoutOptions & CallOptions, call?: CallOptions): Promise<Machine>;
+  async setStorageLayout(
+    storage_layout: StorageLayout | ({ storage_layout: StorageLayout } & StorageLayoutOptions & CallOptions),
+    options?: StorageLayoutOptions & CallOptions,
+    call?: CallOptions,
+  ): Promise<Machine> {
+    return this._value('MachineHandle.set_storage_layout', named({ storage_layout }), options, call);
   }
 
   /**
@@ -1226,12 +1242,7 @@ export class MachineHandle extends Calls {
    *
    * @throws `BAD_REQUEST` if something else is mounted there.
    */
-  mountSpecial(
-    fstype: string | ({ fstype: string; mount_point: string } & { mount_options?: string | undefined }),
-    mount_point: string,
-    options?: { mount_options?: string | undefined } & CallOptions,
-    call?: CallOptions,
-  ): Promise<Machine>;
+  mountSpecial(given: ({ fstype: string; mount_point: string } & { mount_options?: string | undefined } & CallOptions)): Promise<Machine>;
   mountSpecial(
     fstype: string,
     mount_point: string,
@@ -1239,8 +1250,8 @@ export class MachineHandle extends Calls {
     call?: CallOptions,
   ): Promise<Machine>;
   async mountSpecial(
-    fstype: string | ({ fstype: string; mount_point: string } & { mount_options?: string | undefined }),
-    mount_point: string,
+    fstype: string | ({ fstype: string; mount_point: string } & { mount_options?: string | undefined } & CallOptions),
+    mount_point?: string,
     options?: { mount_options?: string | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<Machine> {
@@ -1758,16 +1769,11 @@ export class Machines extends Calls {
    * @throws `ALREADY_EXISTS` if another node has one of the MAC addresses or the name, `BAD_REQUEST` if there is no
    * image for the architecture or the power parameters do not fit.
    */
-  create(
-    architecture: string | ({ architecture: string; mac_addresses: Many<string> } & CreateMachine),
-    mac_addresses: Many<string>,
-    options?: CreateMachine & CallOptions,
-    call?: CallOptions,
-  ): Promise<Machine>;
+  create(given: ({ architecture: string; mac_addresses: Many<string> } & CreateMachine & CallOptions)): Promise<Machine>;
   create(architecture: string, mac_addresses: Many<string>, options?: CreateMachine & CallOptions, call?: CallOptions): Promise<Machine>;
   async create(
-    architecture: string | ({ architecture: string; mac_addresses: Many<string> } & CreateMachine),
-    mac_addresses: Many<string>,
+    architecture: string | ({ architecture: string; mac_addresses: Many<string> } & CreateMachine & CallOptions),
+    mac_addresses?: Many<string>,
     options?: CreateMachine & CallOptions,
     call?: CallOptions,
   ): Promise<Machine> {
@@ -1779,16 +1785,11 @@ export class Machines extends Calls {
    *
    * @throws `BAD_REQUEST` lists the types, `UNAVAILABLE` if no rack controller is connected.
    */
-  addChassis(
-    chassis_type: string | ({ chassis_type: string; hostname: string } & AddChassisOptions),
-    hostname: string,
-    options?: AddChassisOptions & CallOptions,
-    call?: CallOptions,
-  ): Promise<void>;
+  addChassis(given: ({ chassis_type: string; hostname: string } & AddChassisOptions & CallOptions)): Promise<void>;
   addChassis(chassis_type: string, hostname: string, options?: AddChassisOptions & CallOptions, call?: CallOptions): Promise<void>;
   async addChassis(
-    chassis_type: string | ({ chassis_type: string; hostname: string } & AddChassisOptions),
-    hostname: string,
+    chassis_type: string | ({ chassis_type: string; hostname: string } & AddChassisOptions & CallOptions),
+    hostname?: string,
     options?: AddChassisOptions & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -1884,9 +1885,9 @@ export class Machines extends Calls {
    * many failed, `TIMEOUT` if they took too long. The error's details have the `machines` that are Deployed and stay
    * so, how many are `missing`, those that `failed` with a diagnosis of each, and those that were `skipped`.
    */
-  deploy(count: number | ({ count: number } & DeployAny), options?: DeployAny, wait?: WaitOptions): Promise<Deployments>;
+  deploy(count: number | ({ count: number } & DeployAny & CallOptions), options?: DeployAny, wait?: WaitOptions): Promise<Deployments>;
   deploy(count: number, options: DeployAny, wait?: WaitOptions): Promise<Deployments>;
-  async deploy(count: number | ({ count: number } & DeployAny), options?: DeployAny, wait?: WaitOptions): Promise<Deployments> {
+  async deploy(count: number | ({ count: number } & DeployAny & CallOptions), options?: DeployAny, wait?: WaitOptions): Promise<Deployments> {
     return this._wait('Machines.deploy', named({ count }), definiteWithin(options, 'machines'), wait);
   }
 

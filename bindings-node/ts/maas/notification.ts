@@ -112,13 +112,13 @@ export class Notifications extends Calls {
    * @throws Those of any call.
    */
   create(
-    message: string | ({ message: string } & CreateNotification),
+    message: string | ({ message: string } & CreateNotification & CallOptions),
     options?: CreateNotification & CallOptions,
     call?: CallOptions,
   ): Promise<Notification>;
   create(message: string, options?: CreateNotification & CallOptions, call?: CallOptions): Promise<Notification>;
   async create(
-    message: string | ({ message: string } & CreateNotification),
+    message: string | ({ message: string } & CreateNotification & CallOptions),
     options?: CreateNotification & CallOptions,
     call?: CallOptions,
   ): Promise<Notification> {

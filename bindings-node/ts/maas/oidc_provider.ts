@@ -99,13 +99,7 @@ export class OidcProviders extends Calls {
    * @throws `STATE_CONFLICT` if the name is taken, or another one is enabled.
    */
   create(
-    name: string | ({ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string } & CreateOidcProvider),
-    issuer_url: string,
-    client_id: string,
-    client_secret: string | Secret,
-    redirect_uri: string,
-    options?: CreateOidcProvider & CallOptions,
-    call?: CallOptions,
+    given: ({ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string } & CreateOidcProvider & CallOptions),
   ): Promise<OidcProvider>;
   create(
     name: string,
@@ -117,11 +111,11 @@ export class OidcProviders extends Calls {
     call?: CallOptions,
   ): Promise<OidcProvider>;
   async create(
-    name: string | ({ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string } & CreateOidcProvider),
-    issuer_url: string,
-    client_id: string,
-    client_secret: string | Secret,
-    redirect_uri: string,
+    name: string | ({ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string } & CreateOidcProvider & CallOptions),
+    issuer_url?: string,
+    client_id?: string,
+    client_secret?: string | Secret,
+    redirect_uri?: string,
     options?: CreateOidcProvider & CallOptions,
     call?: CallOptions,
   ): Promise<OidcProvider> {

@@ -103,16 +103,11 @@ export class PackageRepositories extends Calls {
    *
    * @throws Those of any call.
    */
-  create(
-    name: string | ({ name: string; url: string } & CreatePackageRepository),
-    url: string,
-    options?: CreatePackageRepository & CallOptions,
-    call?: CallOptions,
-  ): Promise<PackageRepository>;
+  create(given: ({ name: string; url: string } & CreatePackageRepository & CallOptions)): Promise<PackageRepository>;
   create(name: string, url: string, options?: CreatePackageRepository & CallOptions, call?: CallOptions): Promise<PackageRepository>;
   async create(
-    name: string | ({ name: string; url: string } & CreatePackageRepository),
-    url: string,
+    name: string | ({ name: string; url: string } & CreatePackageRepository & CallOptions),
+    url?: string,
     options?: CreatePackageRepository & CallOptions,
     call?: CallOptions,
   ): Promise<PackageRepository> {

@@ -25,8 +25,6 @@ export interface Partition {
   device_id: number;
   /** Always `partition`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** The UUID. */
   uuid: string | null;
   /** The path under `/dev`. */
@@ -45,6 +43,8 @@ export interface Partition {
   unchanged: boolean;
   /** Its path on the server; without a slash at the end. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** The partitions of a block device. They can be changed while the machine is Ready or Allocated. */

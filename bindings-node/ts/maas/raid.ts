@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many } from '../calls.js';
+import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { Partition } from './partition.js';
 
@@ -129,8 +129,18 @@ export class Raids extends Calls {
    *
    * @throws `BAD_REQUEST` if there are too few, or one is in use.
    */
-  async create(level: RaidLevel, options?: CreateRaid & CallOptions, call?: CallOptions): Promise<Raid> {
-    return this._value('Raids.create', { level }, options, call);
+  create(
+    level: RaidLevel | ({ level: RaidLevel } & CreateRaid & CallOptions),
+    options?: CreateRaid & CallOptions,
+    call?: CallOptions,
+  ): Promise<Raid>;
+  create(level: RaidLevel, options?: CreateRaid & CallOptions, call?: CallOptions): Promise<Raid>;
+  async create(
+    level: RaidLevel | ({ level: RaidLevel } & CreateRaid & CallOptions),
+    options?: CreateRaid & CallOptions,
+    call?: CallOptions,
+  ): Promise<Raid> {
+    return this._value('Raids.create', named({ level }), options, call);
   }
 
   /**

@@ -62,16 +62,11 @@ export class ReservedIps extends Calls {
    *
    * @throws `BAD_REQUEST` if the address or the card has one already, or no subnet has the address.
    */
-  create(
-    ip: string | ({ ip: string; mac_address: string } & CreateReservedIp),
-    mac_address: string,
-    options?: CreateReservedIp & CallOptions,
-    call?: CallOptions,
-  ): Promise<ReservedIp>;
+  create(given: ({ ip: string; mac_address: string } & CreateReservedIp & CallOptions)): Promise<ReservedIp>;
   create(ip: string, mac_address: string, options?: CreateReservedIp & CallOptions, call?: CallOptions): Promise<ReservedIp>;
   async create(
-    ip: string | ({ ip: string; mac_address: string } & CreateReservedIp),
-    mac_address: string,
+    ip: string | ({ ip: string; mac_address: string } & CreateReservedIp & CallOptions),
+    mac_address?: string,
     options?: CreateReservedIp & CallOptions,
     call?: CallOptions,
   ): Promise<ReservedIp> {

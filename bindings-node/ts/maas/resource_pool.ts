@@ -58,13 +58,13 @@ export class ResourcePools extends Calls {
    * @throws `ALREADY_EXISTS` if the name is taken.
    */
   create(
-    name: string | ({ name: string } & CreateResourcePool),
+    name: string | ({ name: string } & CreateResourcePool & CallOptions),
     options?: CreateResourcePool & CallOptions,
     call?: CallOptions,
   ): Promise<ResourcePool>;
   create(name: string, options?: CreateResourcePool & CallOptions, call?: CallOptions): Promise<ResourcePool>;
   async create(
-    name: string | ({ name: string } & CreateResourcePool),
+    name: string | ({ name: string } & CreateResourcePool & CallOptions),
     options?: CreateResourcePool & CallOptions,
     call?: CallOptions,
   ): Promise<ResourcePool> {

@@ -136,8 +136,6 @@ export interface Script {
   description: string;
   /** When it runs. */
   kind: ScriptType;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: ScriptType;
   /** The same as the server shows it. */
   type_name: string;
   /** What hardware it is for. */
@@ -174,6 +172,8 @@ export interface Script {
   history: ScriptRevision[];
   /** Its path on the server; without a slash at the end. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: ScriptType;
 }
 
 /** Which scripts to list. */
@@ -313,16 +313,11 @@ export class Scripts extends Calls {
    *
    * @throws `BAD_REQUEST` if the name is taken, or the text is no script.
    */
-  create(
-    name: string | ({ name: string; script: string } & CreateScript),
-    script: string,
-    options?: CreateScript & CallOptions,
-    call?: CallOptions,
-  ): Promise<Script>;
+  create(given: ({ name: string; script: string } & CreateScript & CallOptions)): Promise<Script>;
   create(name: string, script: string, options?: CreateScript & CallOptions, call?: CallOptions): Promise<Script>;
   async create(
-    name: string | ({ name: string; script: string } & CreateScript),
-    script: string,
+    name: string | ({ name: string; script: string } & CreateScript & CallOptions),
+    script?: string,
     options?: CreateScript & CallOptions,
     call?: CallOptions,
   ): Promise<Script> {

@@ -161,8 +161,6 @@ export interface ScriptSet {
   system_id: string;
   /** What it was run for. */
   kind: ResultType;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: ResultType;
   /** The same as the server shows it. */
   type_name: string;
   /** How it ended: as the worst of its scripts. */
@@ -181,6 +179,8 @@ export interface ScriptSet {
   results: ScriptResult[];
   /** Its path on the server. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: ResultType;
 }
 
 /** Which results to change, and how. */

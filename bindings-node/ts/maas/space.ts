@@ -63,9 +63,17 @@ export class Spaces extends Calls {
    *
    * @throws `BAD_REQUEST` for a reserved name such as `space-1` or `undefined`.
    */
-  create(name: string | ({ name: string } & CreateSpace), options?: CreateSpace & CallOptions, call?: CallOptions): Promise<Space>;
+  create(
+    name: string | ({ name: string } & CreateSpace & CallOptions),
+    options?: CreateSpace & CallOptions,
+    call?: CallOptions,
+  ): Promise<Space>;
   create(name: string, options?: CreateSpace & CallOptions, call?: CallOptions): Promise<Space>;
-  async create(name: string | ({ name: string } & CreateSpace), options?: CreateSpace & CallOptions, call?: CallOptions): Promise<Space> {
+  async create(
+    name: string | ({ name: string } & CreateSpace & CallOptions),
+    options?: CreateSpace & CallOptions,
+    call?: CallOptions,
+  ): Promise<Space> {
     return this._value('Spaces.create', named({ name }), options, call);
   }
 

@@ -241,9 +241,17 @@ export class Subnets extends Calls {
    *
    * @throws `ALREADY_EXISTS` if there is one for this network, `BAD_REQUEST` names the refused fields.
    */
-  create(cidr: string | ({ cidr: string } & CreateSubnet), options?: CreateSubnet & CallOptions, call?: CallOptions): Promise<Subnet>;
+  create(
+    cidr: string | ({ cidr: string } & CreateSubnet & CallOptions),
+    options?: CreateSubnet & CallOptions,
+    call?: CallOptions,
+  ): Promise<Subnet>;
   create(cidr: string, options?: CreateSubnet & CallOptions, call?: CallOptions): Promise<Subnet>;
-  async create(cidr: string | ({ cidr: string } & CreateSubnet), options?: CreateSubnet & CallOptions, call?: CallOptions): Promise<Subnet> {
+  async create(
+    cidr: string | ({ cidr: string } & CreateSubnet & CallOptions),
+    options?: CreateSubnet & CallOptions,
+    call?: CallOptions,
+  ): Promise<Subnet> {
     return this._value('Subnets.create', named({ cidr }), options, call);
   }
 

@@ -92,9 +92,17 @@ export class Tags extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the name is taken.
    */
-  create(name: string | ({ name: string } & CreateTag), options?: CreateTag & CallOptions, call?: CallOptions): Promise<Tag>;
+  create(
+    name: string | ({ name: string } & CreateTag & CallOptions),
+    options?: CreateTag & CallOptions,
+    call?: CallOptions,
+  ): Promise<Tag>;
   create(name: string, options?: CreateTag & CallOptions, call?: CallOptions): Promise<Tag>;
-  async create(name: string | ({ name: string } & CreateTag), options?: CreateTag & CallOptions, call?: CallOptions): Promise<Tag> {
+  async create(
+    name: string | ({ name: string } & CreateTag & CallOptions),
+    options?: CreateTag & CallOptions,
+    call?: CallOptions,
+  ): Promise<Tag> {
     return this._value('Tags.create', named({ name }), options, call);
   }
 

@@ -49,13 +49,7 @@ export class Users extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the name is taken, `FORBIDDEN` to anybody but an administrator.
    */
-  create(
-    username: string | ({ username: string; email: string; password: string | Secret } & CreateUser),
-    email: string,
-    password: string | Secret,
-    options?: CreateUser & CallOptions,
-    call?: CallOptions,
-  ): Promise<User>;
+  create(given: ({ username: string; email: string; password: string | Secret } & CreateUser & CallOptions)): Promise<User>;
   create(
     username: string,
     email: string,
@@ -64,9 +58,9 @@ export class Users extends Calls {
     call?: CallOptions,
   ): Promise<User>;
   async create(
-    username: string | ({ username: string; email: string; password: string | Secret } & CreateUser),
-    email: string,
-    password: string | Secret,
+    username: string | ({ username: string; email: string; password: string | Secret } & CreateUser & CallOptions),
+    email?: string,
+    password?: string | Secret,
     options?: CreateUser & CallOptions,
     call?: CallOptions,
   ): Promise<User> {

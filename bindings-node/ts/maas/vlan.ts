@@ -106,9 +106,17 @@ export class Vlans extends Calls {
    *
    * @throws `BAD_REQUEST` if the fabric has one with this tag.
    */
-  create(vid: number | ({ vid: number } & CreateVlan), options?: CreateVlan & CallOptions, call?: CallOptions): Promise<Vlan>;
+  create(
+    vid: number | ({ vid: number } & CreateVlan & CallOptions),
+    options?: CreateVlan & CallOptions,
+    call?: CallOptions,
+  ): Promise<Vlan>;
   create(vid: number, options?: CreateVlan & CallOptions, call?: CallOptions): Promise<Vlan>;
-  async create(vid: number | ({ vid: number } & CreateVlan), options?: CreateVlan & CallOptions, call?: CallOptions): Promise<Vlan> {
+  async create(
+    vid: number | ({ vid: number } & CreateVlan & CallOptions),
+    options?: CreateVlan & CallOptions,
+    call?: CallOptions,
+  ): Promise<Vlan> {
     return this._value('Vlans.create', named({ vid }), options, call);
   }
 

@@ -94,8 +94,6 @@ export interface VmHost {
   name: string;
   /** `lxd` or `virsh`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** The version of that. */
   version: string;
   /** What it can do, e.g. `composable`, `over_commit`. */
@@ -126,6 +124,8 @@ export interface VmHost {
   default_macvlan_mode: string | null;
   /** Its path on the server. */
   resource_uri: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** Processors, memory and storage of a VM host. */
@@ -146,8 +146,6 @@ export interface VmHostStoragePool {
   name: string;
   /** The type, e.g. `dir`, `lvm`, `zfs`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** Its path on the host. */
   path: string;
   /** The size, in bytes. */
@@ -158,6 +156,8 @@ export interface VmHostStoragePool {
   available: number;
   /** Whether new disks come here. */
   default: boolean;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** VM hosts: machines on which MAAS composes virtual ones. MAAS 4 has none any more. */
@@ -185,16 +185,11 @@ export class VmHosts extends Calls {
    *
    * @throws `UNAVAILABLE` if no rack controller reaches it.
    */
-  create(
-    kind: string | ({ kind: string; power_address: string } & CreateVmHost),
-    power_address: string,
-    options?: CreateVmHost & CallOptions,
-    call?: CallOptions,
-  ): Promise<VmHost>;
+  create(given: ({ kind: string; power_address: string } & CreateVmHost & CallOptions)): Promise<VmHost>;
   create(kind: string, power_address: string, options?: CreateVmHost & CallOptions, call?: CallOptions): Promise<VmHost>;
   async create(
-    kind: string | ({ kind: string; power_address: string } & CreateVmHost),
-    power_address: string,
+    kind: string | ({ kind: string; power_address: string } & CreateVmHost & CallOptions),
+    power_address?: string,
     options?: CreateVmHost & CallOptions,
     call?: CallOptions,
   ): Promise<VmHost> {

@@ -89,13 +89,13 @@ export class VmfsDatastores extends Calls {
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */
   create(
-    name: string | ({ name: string } & CreateVmfsDatastore),
+    name: string | ({ name: string } & CreateVmfsDatastore & CallOptions),
     options?: CreateVmfsDatastore & CallOptions,
     call?: CallOptions,
   ): Promise<VmfsDatastore>;
   create(name: string, options?: CreateVmfsDatastore & CallOptions, call?: CallOptions): Promise<VmfsDatastore>;
   async create(
-    name: string | ({ name: string } & CreateVmfsDatastore),
+    name: string | ({ name: string } & CreateVmfsDatastore & CallOptions),
     options?: CreateVmfsDatastore & CallOptions,
     call?: CallOptions,
   ): Promise<VmfsDatastore> {

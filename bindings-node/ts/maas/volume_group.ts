@@ -110,13 +110,13 @@ export class VolumeGroups extends Calls {
    * @throws `BAD_REQUEST` if there are none, or one is in use.
    */
   create(
-    name: string | ({ name: string } & CreateVolumeGroup),
+    name: string | ({ name: string } & CreateVolumeGroup & CallOptions),
     options?: CreateVolumeGroup & CallOptions,
     call?: CallOptions,
   ): Promise<VolumeGroup>;
   create(name: string, options?: CreateVolumeGroup & CallOptions, call?: CallOptions): Promise<VolumeGroup>;
   async create(
-    name: string | ({ name: string } & CreateVolumeGroup),
+    name: string | ({ name: string } & CreateVolumeGroup & CallOptions),
     options?: CreateVolumeGroup & CallOptions,
     call?: CallOptions,
   ): Promise<VolumeGroup> {

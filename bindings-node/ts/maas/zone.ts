@@ -57,9 +57,17 @@ export class Zones extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the name is taken.
    */
-  create(name: string | ({ name: string } & CreateZone), options?: CreateZone & CallOptions, call?: CallOptions): Promise<Zone>;
+  create(
+    name: string | ({ name: string } & CreateZone & CallOptions),
+    options?: CreateZone & CallOptions,
+    call?: CallOptions,
+  ): Promise<Zone>;
   create(name: string, options?: CreateZone & CallOptions, call?: CallOptions): Promise<Zone>;
-  async create(name: string | ({ name: string } & CreateZone), options?: CreateZone & CallOptions, call?: CallOptions): Promise<Zone> {
+  async create(
+    name: string | ({ name: string } & CreateZone & CallOptions),
+    options?: CreateZone & CallOptions,
+    call?: CallOptions,
+  ): Promise<Zone> {
     return this._value('Zones.create', named({ name }), options, call);
   }
 

@@ -12,6 +12,10 @@ export interface ApiKey {
   spec: ApiKeySpec;
   /** How it is. */
   status: ApiKeyStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A new API key. Mirrors `v1ApiKeyEntity`. */

@@ -12,6 +12,10 @@ export interface AttachedPack {
   metadata: Metadata;
   /** The pack with its values. */
   spec: Pack;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A profile that is attached to a cluster, with the packs' values there. Mirrors `v1SpectroClusterProfile`. */
@@ -20,6 +24,10 @@ export interface AttachedProfile {
   metadata: Metadata;
   /** What it consists of. */
   spec: AttachedProfileSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What an attached profile consists of. Mirrors `v1SpectroClusterProfileSpec`. */
@@ -28,14 +36,14 @@ export interface AttachedProfileSpec {
   cloud_type: string;
   /** What it is for. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** Counts the changes. */
   version: number;
   /** The packs. */
   packs: AttachedPack[];
   /** What it belongs to. */
   related_object: Reference | null;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** Profiles with values of one's own, to download. Mirrors `v1ClusterDefinitionEntity`. */

@@ -62,10 +62,10 @@ export interface BackupLocationReference {
   name: string;
   /** The kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** The uid. */
   uid: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** A request for backups, and what came of it. Mirrors `v1ClusterBackupStatusMeta`. */
@@ -106,6 +106,10 @@ export interface Backups {
   spec: BackupsSpec;
   /** The backups that there are. */
   status: BackupsStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** When backups are made by themselves. Mirrors `v1ClusterBackupSpec`. */
@@ -188,6 +192,10 @@ export interface Restores {
   spec: RestoresSpec;
   /** What was restored. */
   status: RestoresStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** The cluster that something was restored to. Mirrors `v1ClusterRestoreSpec`. */

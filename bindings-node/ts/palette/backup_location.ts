@@ -25,6 +25,10 @@ export interface BackupLocation {
   metadata: Metadata;
   /** What it is. */
   spec: BackupLocationSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which stores to list, and in which order. */
@@ -45,7 +49,7 @@ export interface BackupLocationSpec {
   storage: StorageKind | null;
   /** The kind, as a free word. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: string;
 }
 
@@ -87,6 +91,10 @@ export interface BucketLocation {
   metadata: Metadata;
   /** Where it is. */
   spec: BucketLocationSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A bucket for backups as it is to be. Mirrors `v1UserAssetsLocationS3`. */
@@ -123,7 +131,7 @@ export interface BucketLocationSpec {
   is_default: boolean;
   /** The kind, as a free word. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: string;
 }
 

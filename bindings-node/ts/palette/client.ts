@@ -270,12 +270,7 @@ export abstract class ClientCalls extends AnyClient {
    *
    * @throws `UNAUTHORIZED` if the password is wrong or a second factor is asked for, and as any call.
    */
-  logIn(
-    email: string | ({ email: string; password: string | Secret } & { organization?: string | undefined }),
-    password: string | Secret,
-    options?: { organization?: string | undefined } & CallOptions,
-    call?: CallOptions,
-  ): Promise<void>;
+  logIn(given: ({ email: string; password: string | Secret } & { organization?: string | undefined } & CallOptions)): Promise<void>;
   logIn(
     email: string,
     password: string | Secret,
@@ -283,8 +278,8 @@ export abstract class ClientCalls extends AnyClient {
     call?: CallOptions,
   ): Promise<void>;
   async logIn(
-    email: string | ({ email: string; password: string | Secret } & { organization?: string | undefined }),
-    password: string | Secret,
+    email: string | ({ email: string; password: string | Secret } & { organization?: string | undefined } & CallOptions),
+    password?: string | Secret,
     options?: { organization?: string | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<void> {

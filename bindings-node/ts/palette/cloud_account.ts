@@ -17,6 +17,10 @@ export interface CloudAccount {
   spec: CloudAccountSpec;
   /** Its state. */
   status: CloudAccountStatus | null;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which accounts to list, and in which order. */
@@ -75,6 +79,10 @@ export interface CloudAccountSummary {
   spec: CloudAccountSummarySpec;
   /** Its state. */
   status: CloudAccountStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which accounts of all clouds to list, and in which order. */

@@ -17,6 +17,10 @@ export interface CloudConfig {
   spec: CloudConfigSpec;
   /** What came of it. */
   status: CloudConfigStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a cluster asks of MAAS. Mirrors `v1MaasCloudConfigSpec`. */

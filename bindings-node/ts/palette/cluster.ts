@@ -16,6 +16,7 @@ import type { Event, EventFilter } from './event.js';
 import type { Machine } from './machine.js';
 import type { Condition, Metadata, Reference } from './metadata.js';
 import type { Namespace, NamespaceLimits, NamespacesOptions } from './namespace.js';
+import type { NodePool } from './node_pool.js';
 import type { Notification, NotificationFilter } from './notification.js';
 import type { BackupPolicy, OsPatchPolicy, ScanPolicy } from './policy.js';
 import type { ClusterRate, ClusterRateOptions } from './rate.js';
@@ -130,6 +131,10 @@ export interface Cluster {
   spec: ClusterSpec;
   /** How it is; for a moment after the creation there is none. */
   status: ClusterStatus | null;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What is to be known of a cluster's profiles. Mirrors `v1ProfileStatus`. */
@@ -218,8 +223,6 @@ export interface PackStatus {
   profile_uid: string;
   /** Its kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** Whether it is ready. */
   condition: Condition | null;
   /** When its installation began. */
@@ -230,6 +233,8 @@ export interface PackStatus {
   services: LoadBalancerService[];
   /** The state of its manifests. */
   manifests: PackManifestStatus[];
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** Whether a repave waits. Mirrors `v1ClusterRepaveStatus`. */
@@ -760,6 +765,15 @@ export class ClusterHandle extends Calls {
     call?: CallOptions,
   ): Promise<void> {
     await this._value('ClusterHandle.update_namespace_limits', { namespace }, options, call);
+  }
+
+  /**
+   * Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+   *
+   * @throws As `ClusterHandle.get`.
+   */
+  async nodePools(call?: CallOptions): Promise<NodePool[]> {
+    return this._value('ClusterHandle.node_pools', {}, {}, call);
   }
 
   /**

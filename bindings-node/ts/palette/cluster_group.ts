@@ -43,6 +43,10 @@ export interface ClusterGroup {
   spec: ClusterGroupSpec;
   /** How it is. */
   status: ClusterGroupStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What the virtual clusters of a group are like. Mirrors `v1ClusterGroupClustersConfig`. */
@@ -155,7 +159,7 @@ export interface ClusterGroupSpec {
   config: ClusterGroupConfig | null;
   /** What it is made of. */
   kind: ClusterGroupType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: ClusterGroupType | null;
 }
 
@@ -171,6 +175,10 @@ export interface ClusterGroupSummary {
   metadata: Metadata;
   /** What it consists of. */
   spec: ClusterGroupSummarySpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a listed cluster group consists of. Mirrors `v1ClusterGroupSummarySpec`. */

@@ -42,6 +42,10 @@ export interface LogRequest {
   spec: LogRequestSpec;
   /** Where it is. */
   status: LogRequestStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What logs were collected. Mirrors `v1ClusterLogFetcherSpec`. */

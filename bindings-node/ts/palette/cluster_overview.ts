@@ -92,6 +92,12 @@ export interface ClusterOverview {
   spec: ClusterOverviewSpec;
   /** How it is. */
   status: ClusterOverviewStatus;
+  /** The same as `status.state`. It is not enumerable. */
+  readonly state: ClusterState | null;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a cluster consists of. Mirrors the `spec` of `v1SpectroClusterUidSummary`. */
@@ -168,6 +174,12 @@ export interface ClusterSummary {
   spec: ClusterSummarySpec;
   /** How it is. */
   status: ClusterSummaryStatus;
+  /** The same as `status.state`. It is not enumerable. */
+  readonly state: ClusterState | null;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a listed cluster consists of. Mirrors the `specSummary` of `v1SpectroClusterSummary`. */
@@ -266,8 +278,6 @@ export interface ProfileSummary {
   name: string;
   /** What it is for. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** Counts the changes. */
   version: number;
   /** The packs. */
@@ -276,6 +286,8 @@ export interface ProfileSummary {
   cloud_type: string;
   /** Whom it belongs to. */
   scope: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** What something costs. Mirrors `v1ResourceCost`. */

@@ -78,6 +78,12 @@ export interface ClusterProfile {
   spec: ClusterProfileSpec;
   /** Where it is in use. */
   status: ClusterProfileStatus;
+  /** The same as `spec.version`. It is not enumerable. */
+  readonly version: string;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which profiles to list. Mirrors `v1ClusterProfileFilterSpec`. */
@@ -174,6 +180,12 @@ export interface ClusterProfileSummary {
   spec: ClusterProfileSpec;
   /** Where it is in use. */
   status: ClusterProfileStatus;
+  /** The same as `spec.version`. It is not enumerable. */
+  readonly version: string;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** The packs of a profile. Mirrors `v1ClusterProfileTemplate`. */
@@ -186,8 +198,6 @@ export interface ClusterProfileTemplate {
   cloud_type: string;
   /** What it is for. */
   kind: ProfileType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: ProfileType | null;
   /** The packs, from the lowest layer upwards. */
   packs: Pack[];
   /** The profile's version. */
@@ -200,6 +210,8 @@ export interface ClusterProfileTemplate {
   pack_server_refs: Reference[];
   /** What opens the registries. */
   pack_server_secret: string | null;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: ProfileType | null;
 }
 
 /** A version of a profile and its uid. Mirrors `v1ClusterProfileVersion`. */
@@ -240,6 +252,10 @@ export interface Manifest {
   metadata: Metadata;
   /** What it consists of. */
   spec: ManifestSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** The content of a manifest. Mirrors `v1ManifestData`. */
@@ -274,6 +290,10 @@ export interface ProfileName {
   metadata: Reference;
   /** Which version, and for which cloud. */
   spec: ProfileNameSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which version of a profile, and for which cloud. Mirrors `v1ClusterProfileMetadata.spec`. */
@@ -603,13 +623,13 @@ export class ClusterProfiles extends Calls {
    * @throws Those of any call.
    */
   validateName(
-    name: string | ({ name: string } & { version?: string | undefined }),
+    name: string | ({ name: string } & { version?: string | undefined } & CallOptions),
     options?: { version?: string | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<void>;
   validateName(name: string, options?: { version?: string | undefined } & CallOptions, call?: CallOptions): Promise<void>;
   async validateName(
-    name: string | ({ name: string } & { version?: string | undefined }),
+    name: string | ({ name: string } & { version?: string | undefined } & CallOptions),
     options?: { version?: string | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -672,13 +692,13 @@ export class ClusterProfiles extends Calls {
    * @throws `NOT_FOUND` if there is none that this key may see.
    */
   find(
-    name: string | ({ name: string } & { version?: string | undefined }),
+    name: string | ({ name: string } & { version?: string | undefined } & CallOptions),
     options?: { version?: string | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<ClusterProfile>;
   find(name: string, options?: { version?: string | undefined } & CallOptions, call?: CallOptions): Promise<ClusterProfile>;
   async find(
-    name: string | ({ name: string } & { version?: string | undefined }),
+    name: string | ({ name: string } & { version?: string | undefined } & CallOptions),
     options?: { version?: string | undefined } & CallOptions,
     call?: CallOptions,
   ): Promise<ClusterProfile> {

@@ -135,7 +135,7 @@ export interface HostClusterEndpoint {
   config: HostClusterEndpointConfig | null;
   /** Through what. */
   kind: HostEndpointType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: HostEndpointType | null;
 }
 

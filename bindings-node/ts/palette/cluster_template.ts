@@ -66,6 +66,10 @@ export interface ClusterTemplate {
   spec: ClusterTemplateSpec;
   /** How it is. */
   status: ClusterTemplateStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which templates to list. Mirrors `v1ClusterTemplatesFilterSpec`. */
@@ -136,6 +140,10 @@ export interface ClusterTemplateSummary {
   spec: ClusterTemplateSummarySpec;
   /** How it is. */
   status: ClusterTemplateSummaryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a listed template consists of. Mirrors `v1ClusterTemplateSummarySpec`. */

@@ -21,7 +21,7 @@ export interface AuditSink {
   cloud_watch: CloudWatch | null;
   /** What it is. */
   kind: AuditSinkType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: AuditSinkType | null;
 }
 
@@ -57,6 +57,10 @@ export interface DataSink {
   metadata: Metadata;
   /** What it consists of. */
   spec: DataSinkSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Where the audit log is to go. Mirrors `v1DataSinkConfig`. */

@@ -16,6 +16,10 @@ export interface EcrRegistry {
   spec: EcrRegistrySpec;
   /** How it is. */
   status: OciRegistryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** An OCI registry of AWS (ECR) to try. Mirrors `v1EcrRegistrySpec`. */

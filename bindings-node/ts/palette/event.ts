@@ -18,6 +18,10 @@ export interface Event {
   related_object: Reference | null;
   /** Who says so. */
   source: EventSource | null;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which events to list, and in which order. */

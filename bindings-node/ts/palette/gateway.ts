@@ -20,6 +20,10 @@ export interface Gateway {
   spec: GatewaySpec;
   /** How it is. */
   status: GatewayStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** The cloud account that a gateway brings along. Mirrors `v1OverlordMaasAccountCreate`. */

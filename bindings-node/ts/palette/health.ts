@@ -18,10 +18,10 @@ export interface Health {
 export interface HealthCondition {
   /** What it is about. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** A sentence. */
   message: string;
   /** Whom it concerns. */
   related_object: Reference | null;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }

@@ -41,6 +41,10 @@ export interface HelmRegistry {
   spec: HelmRegistrySpec;
   /** How it is. */
   status: HelmRegistryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A registry of Helm charts to try. Mirrors `v1HelmRegistrySpec`. */
@@ -111,6 +115,10 @@ export interface HelmRegistrySummary {
   spec: HelmRegistrySummarySpec;
   /** How it is. */
   status: RegistrySummaryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Where a listed registry of Helm charts is. Mirrors `v1HelmRegistrySpecSummary`. */

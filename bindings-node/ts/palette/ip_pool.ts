@@ -11,6 +11,10 @@ export interface IpPool {
   spec: IpPoolSpec;
   /** Which of its addresses are taken. */
   status: IpPoolStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /**

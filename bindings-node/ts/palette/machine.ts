@@ -43,6 +43,10 @@ export interface Machine {
   spec: MachineSpec;
   /** How it is. */
   status: MachineStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** An address. Mirrors `v1MachineAddress`. */
@@ -51,7 +55,7 @@ export interface MachineAddress {
   address: string;
   /** `InternalIP` or `ExternalIP`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: string;
 }
 
@@ -81,14 +85,14 @@ export interface MachineHealth {
 export interface MachineHealthCondition {
   /** What it is about, e.g. `DiskPressure`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** `True`, `False` or `Unknown`. */
   status: string;
   /** One word for why. */
   reason: string;
   /** A sentence. */
   message: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** A network interface. Mirrors `v1MaasNic`. */

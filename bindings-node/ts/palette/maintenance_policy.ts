@@ -9,6 +9,10 @@ export interface MaintenancePolicy {
   metadata: Metadata;
   /** What it consists of. */
   spec: MaintenancePolicySpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which policies to list. Mirrors `v1SpcPolicyFilterSpec`. */
@@ -51,6 +55,10 @@ export interface MaintenancePolicySummary {
   spec: MaintenancePolicySummarySpec;
   /** How it is. */
   status: MaintenancePolicySummaryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a listed policy is. Mirrors `v1SpcPolicySummary.spec`. */

@@ -8,8 +8,6 @@
 export interface Condition {
   /** What it is about, e.g. `ControlPlaneNodeAdditionDone`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** `True`, `False` or `Unknown`. */
   status: string;
   /** One word for why. */
@@ -20,6 +18,8 @@ export interface Condition {
   last_probe_time: string | null;
   /** When its status last changed. */
   last_transition_time: string | null;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** Metadata of a stored resource. Mirrors `v1ObjectMeta`. */

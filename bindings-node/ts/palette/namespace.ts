@@ -29,6 +29,10 @@ export interface NamespaceLimits {
   spec: NamespaceSpec;
   /** Whether it could be set up. */
   status: ResourceStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a namespace may use. Mirrors `v1ClusterNamespaceResourceAllocation`. */

@@ -262,12 +262,12 @@ export interface TaintOptions {
 export interface UpdateStrategy {
   /** Which way. */
   kind: UpdateStrategyType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: UpdateStrategyType | null;
   /** The most extra nodes: a number or a percentage. For `Custom` only. */
   max_surge: string | null;
   /** The most missing nodes: a number or a percentage. For `Custom` only. */
   max_unavailable: string | null;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: UpdateStrategyType | null;
 }
 
 /** One node pool, by the uid of its cluster's cloud configuration and its name. */

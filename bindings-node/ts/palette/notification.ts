@@ -49,8 +49,12 @@ export interface Notification {
   source: NotificationSource | null;
   /** What it is about. */
   kind: NotificationType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: NotificationType | null;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a notification asks for. Mirrors `v1NotificationAction`. */

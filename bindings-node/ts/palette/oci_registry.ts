@@ -30,6 +30,10 @@ export interface BasicOciRegistry {
   spec: BasicOciRegistrySpec;
   /** How it is. */
   status: OciRegistryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** An OCI registry to try. Mirrors `v1BasicOciRegistrySpec`. */
@@ -112,6 +116,10 @@ export interface OciRegistry {
   spec: OciRegistrySummarySpec;
   /** How far it has been read. */
   status: RegistrySummaryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** How far an OCI registry has been read. Mirrors `v1OciRegistryStatus`. */

@@ -62,8 +62,6 @@ export interface Pack {
   layer: PackLayer | null;
   /** Where it comes from. */
   kind: PackType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: PackType | null;
   /** The version. */
   version: string;
   /** The version's tag, which may move, e.g. `1.30.x`. */
@@ -110,6 +108,8 @@ export interface Pack {
   group: string;
   /** What can be asked of it. */
   template: PackTemplate | null;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: PackType | null;
 }
 
 /** A pack that another one needs. Mirrors `v1PackDependency`. */
@@ -132,6 +132,10 @@ export interface PackFamily {
   metadata: Metadata;
   /** What it is, and where it is to be had. */
   spec: PackFamilySpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a pack is, and where it is to be had. Mirrors `v1PackMetadataSpec`. */
@@ -154,7 +158,7 @@ export interface PackFamilySpec {
   registries: PackInRegistry[];
   /** Where it comes from. */
   kind: PackType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: PackType | null;
 }
 
@@ -176,7 +180,7 @@ export interface PackField {
   required: boolean;
   /** What kind of value it is. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: string;
 }
 
@@ -252,10 +256,10 @@ export interface PackParameter {
   target_key: string;
   /** What kind of value it is. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** The value. */
   value: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** A value to choose for something that can be set in a pack. Mirrors `v1PackTemplateParameterOption`. */
@@ -390,6 +394,10 @@ export interface PackVersion {
   metadata: Metadata;
   /** What it consists of. */
   spec: Pack;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which versions of a pack to answer. */
@@ -481,12 +489,7 @@ export class Packs extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such pack.
    */
-  versions(
-    name: string | ({ name: string; registry_uid: string | Pick<Registry, 'uid'> } & PackVersionFilter),
-    registry_uid: string | Pick<Registry, 'uid'>,
-    filter?: PackVersionFilter & CallOptions,
-    call?: CallOptions,
-  ): Promise<PackVersions>;
+  versions(given: ({ name: string; registry_uid: string | Pick<Registry, 'uid'> } & PackVersionFilter & CallOptions)): Promise<PackVersions>;
   versions(
     name: string,
     registry_uid: string | Pick<Registry, 'uid'>,
@@ -494,8 +497,8 @@ export class Packs extends Calls {
     call?: CallOptions,
   ): Promise<PackVersions>;
   async versions(
-    name: string | ({ name: string; registry_uid: string | Pick<Registry, 'uid'> } & PackVersionFilter),
-    registry_uid: string | Pick<Registry, 'uid'>,
+    name: string | ({ name: string; registry_uid: string | Pick<Registry, 'uid'> } & PackVersionFilter & CallOptions),
+    registry_uid?: string | Pick<Registry, 'uid'>,
     filter?: PackVersionFilter & CallOptions,
     call?: CallOptions,
   ): Promise<PackVersions> {

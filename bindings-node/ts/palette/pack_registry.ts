@@ -17,6 +17,10 @@ export interface PackRegistry {
   spec: PackRegistrySpec;
   /** How it is. */
   status: PackRegistryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Where a registry of packs is. Mirrors `v1PackRegistrySpec`. */
@@ -49,6 +53,10 @@ export interface PackRegistrySummary {
   spec: PackRegistrySummarySpec;
   /** How far it has been read. */
   status: RegistrySummaryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Where a listed registry of packs is. Mirrors `v1PackRegistrySpecSummary`. */

@@ -31,10 +31,10 @@ export interface AlertChannel {
   status: AlertStatus;
   /** The way: `email`, `app` or `http`. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** The uid. */
   uid: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** The request that tells of an alert. Mirrors `v1Channel.http`. */
@@ -75,6 +75,10 @@ export interface DeleteProjectOptions {
 export interface Project {
   /** Name and uid. */
   metadata: Reference;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** How far the deletion of a project is. Mirrors `v1ProjectCleanUpStatus`. */
@@ -95,6 +99,10 @@ export interface ProjectDetails {
   spec: ProjectSpec;
   /** How it is. */
   status: ProjectStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A project as it is to be. Mirrors `v1ProjectEntity`. */

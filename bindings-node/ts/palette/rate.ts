@@ -39,7 +39,7 @@ export interface CloudInstanceType {
   supported_architectures: string[];
   /** The kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: string;
 }
 
@@ -101,7 +101,7 @@ export interface ComputeRate {
   rate: number;
   /** The kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: string;
 }
 
@@ -159,7 +159,7 @@ export interface StorageRate {
   throughput: number;
   /** The kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: string;
 }
 

@@ -12,6 +12,10 @@ export interface Rbac {
   spec: RbacSpec;
   /** Whether it could be done. */
   status: ResourceStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Who may do what on a cluster. Mirrors `v1ClusterRbacSpec`. */
@@ -58,7 +62,7 @@ export interface RoleBinding {
   subjects: Subject[];
   /** How far it reaches. */
   kind: BindingType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: BindingType | null;
 }
 
@@ -78,6 +82,6 @@ export interface Subject {
   namespace: string;
   /** The kind. */
   kind: SubjectType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
+  /** The same as `kind`. It is not enumerable. */
   readonly type: SubjectType | null;
 }

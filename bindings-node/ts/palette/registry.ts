@@ -43,10 +43,10 @@ export interface RegistryAuth {
   token: string | null;
   /** The way. */
   kind: RegistryAuthType | null;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: RegistryAuthType | null;
   /** The user's name. */
   username: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: RegistryAuthType | null;
 }
 
 /** How to log in to a registry. Mirrors `v1RegistryAuth`. */

@@ -38,6 +38,10 @@ export interface Repave {
   spec: RepaveSpec;
   /** Where it is. */
   status: RepaveStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Profiles as they would be. Mirrors `v1SpectroClusterPacksEntity`. */

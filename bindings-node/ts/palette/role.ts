@@ -80,6 +80,10 @@ export interface Role {
   spec: RoleSpec;
   /** How it is. */
   status: RoleStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which roles to list, and in which order. */
@@ -120,7 +124,7 @@ export interface RoleSpec {
   scope: Scope | null;
   /** Who made it. */
   origin: RoleOrigin | null;
-  /** The same as `origin`, by the server's name. It is not enumerable. */
+  /** The same as `origin`. It is not enumerable. */
   readonly type: RoleOrigin | null;
 }
 

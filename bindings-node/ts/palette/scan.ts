@@ -77,6 +77,10 @@ export interface ScanSchedule {
   metadata: Metadata;
   /** The kinds of scans. */
   spec: ScanScheduleSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** The kinds of scans that run by themselves. Mirrors `v1ClusterComplianceScanSpec`. */

@@ -35,10 +35,10 @@ export interface KubeBenchNode {
   time: string | null;
   /** The kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** How many warn. */
   warned: number;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** A report on configuration security (CIS). Mirrors `v1ClusterScanLogKubeBench`. */
@@ -49,6 +49,10 @@ export interface KubeBenchReport {
   spec: ScanReportSpec;
   /** What was found. */
   status: KubeBenchStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What was found on configuration security. Mirrors `v1ClusterKubeBenchLogStatus`. */
@@ -111,6 +115,10 @@ export interface KubeHunterReport {
   spec: ScanReportSpec;
   /** What was found. */
   status: KubeHunterStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What was found by penetration tests. Mirrors `v1ClusterKubeHunterLogStatus`. */
@@ -197,6 +205,10 @@ export interface SonobuoyReport {
   spec: ScanReportSpec;
   /** What was found. */
   status: SonobuoyStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What was found on conformance. Mirrors `v1ClusterSonobuoyLogStatus`. */
@@ -281,10 +293,10 @@ export interface SyftPackage {
   name: string;
   /** The kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** The version. */
   version: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }
 
 /** A report on software and its vulnerabilities. Mirrors `v1ClusterScanLogSyft`. */
@@ -295,6 +307,10 @@ export interface SyftReport {
   spec: ScanReportSpec;
   /** What was found. */
   status: SyftStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What software was found. Mirrors `v1ClusterSyftLogStatus`. */
@@ -329,8 +345,8 @@ export interface SyftVulnerability {
   severity: string;
   /** The kind. */
   kind: string;
-  /** The same as `kind`, by the server's name. It is not enumerable. */
-  readonly type: string;
   /** The vulnerability's number, e.g. of CVE. */
   vulnerability: string;
+  /** The same as `kind`. It is not enumerable. */
+  readonly type: string;
 }

@@ -54,6 +54,10 @@ export interface SplunkSink {
   spec: SplunkSinkSpec;
   /** How it is. */
   status: SplunkSinkStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A sink as it is to be. Mirrors `v1SplunkSinkEntity`. */

@@ -9,6 +9,10 @@ export interface SshKey {
   metadata: Metadata;
   /** What it consists of. */
   spec: SshKeySpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which keys to list, and in which order. */

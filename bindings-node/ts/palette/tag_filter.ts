@@ -67,6 +67,10 @@ export interface TagFilter {
   metadata: Metadata;
   /** What it consists of. */
   spec: TagFilterSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A tag filter as it is to be. Mirrors `v1TagFilter`. */
@@ -93,6 +97,10 @@ export interface TagFilterSummary {
   metadata: Metadata;
   /** What it consists of. */
   spec: TagFilterSummarySpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a listed filter is. Mirrors `v1FilterSummarySpec`. */

@@ -11,6 +11,10 @@ export interface Team {
   metadata: Metadata;
   /** What it consists of. */
   spec: TeamSpec;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Which teams to list, and in which order. */

@@ -39,6 +39,10 @@ export interface UserAccount {
   spec: UserAccountSpec;
   /** How it is. */
   status: UserAccountStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Who a user is. Mirrors `v1UserSpec`. */
@@ -127,6 +131,10 @@ export interface UserSummary {
   spec: UserSummarySpec;
   /** How it is. */
   status: UserAccountStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** Who a listed user is. Mirrors `v1UserSpecSummary`. */

@@ -40,6 +40,10 @@ export interface Workspace {
   spec: WorkspaceSpec;
   /** How it is. */
   status: WorkspaceStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** A cluster of a workspace or a cluster group. Mirrors `v1WorkspaceClusterRef` and `v1ClusterGroupClusterRef`. */
@@ -214,6 +218,10 @@ export interface WorkspaceSummary {
   spec: WorkspaceSummarySpec;
   /** How it is. */
   status: WorkspaceSummaryStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** What a listed workspace may use. Mirrors `v1DashboardWorkspaceQuota`. */

@@ -87,6 +87,10 @@ export interface WorkspaceBackups {
   spec: WorkspaceBackupsSpec;
   /** The backups that there are. */
   status: WorkspaceBackupsStatus;
+  /** The same as `metadata.name`. It is not enumerable. */
+  readonly name: string;
+  /** The same as `metadata.uid`. It is not enumerable. */
+  readonly uid: string;
 }
 
 /** When backups of a workspace are made by themselves. Mirrors `v1WorkspaceBackupSpec`. */

@@ -60,13 +60,16 @@ class Data(dict[str, Any]):
             super().__init__(*given)
             for name, value in fields.items():
                 setattr(self, name, value)
+            for key, value in self.items():
+                self[key] = shaped(_hints(type(self)).get(key, Any), value) if _has_plain_dict(value) else value
 
         def __getattr__(self, name: str) -> Any:
             key = name.removesuffix("_")
             if key in self:
                 return self[key]
             if name not in self._defaults:
-                raise AttributeError(f"{type(self).__name__} has no field {name!r}", name=name, obj=self)
+                known = ", ".join(_hints(type(self)))
+                raise AttributeError(f"{type(self).__name__} has no field {name!r}; it has {known}", name=name, obj=self)
             value = shaped(_hints(type(self))[key], copy.deepcopy(self._defaults[name]))
             if isinstance(value, (dict, list)):
                 self[key] = value  # So that what is added to it stays.
@@ -148,6 +151,10 @@ def shaped(hint: Any, value: Any) -> Any:
         if _is_data(hint):
             return hint._shaped(value)
     return value
+
+
+def _has_plain_dict(value: Any) -> bool:
+    return type(value) is dict or isinstance(value, list) and any(type(element) is dict for element in value)
 
 
 def _is_data(hint: Any) -> bool:

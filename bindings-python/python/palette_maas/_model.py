@@ -14,6 +14,13 @@ from ._calls import missing
 TITLES = ("hostname", "name", "username", "cidr", "version")
 STATES = ("status", "state")
 
+if typing.TYPE_CHECKING:
+    other_name = property
+else:
+
+    class other_name(property):  # noqa: N801
+        """Another name of a field: whoever lists the fields does not meet it."""
+
 
 class Model(_native.Model):
     """What a server sent. It never changes.
@@ -90,7 +97,7 @@ class Model(_native.Model):
     def __get_pydantic_json_schema__(cls, _schema: Any, handler: Any) -> Any:
         from . import _pydantic
 
-        fields = {name: it.fget for name, it in vars(cls).items() if isinstance(it, property)}
+        fields = {name: it.fget for name, it in vars(cls).items() if type(it) is property}
         types = {name: (typing.get_type_hints(read)["return"], read.__doc__) for name, read in fields.items()}
         return _pydantic.described(cls, types, handler)
 

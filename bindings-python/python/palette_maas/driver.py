@@ -157,6 +157,11 @@ class _Document:
         document._text, document._file, document._warnings = text, file, given(list[Problem], read["warnings"])
         return cast("Self", document)
 
+    @classmethod
+    def from_dict(cls, fields: Mapping[str, Any]) -> Self:
+        """The document with these fields, as `yaml.safe_load()` gives them. A driver's `check()` says what is wrong with it."""
+        return cast("Self", cls._shaped(dict(fields)))  # type: ignore[attr-defined]
+
     def to_yaml(self) -> str:
         """The document as YAML text. Comments of a text that it was read from are not kept."""
         return _native.write_document(type(self).__name__, self)

@@ -2354,6 +2354,10 @@ class RepairedServers(Data):
     """The host names of those that were brought back."""
     name: str
     """Whose they are."""
+    replaced: list[str]
+    """Those of servers that could not be, and whose place others have taken."""
+    silent: list[str]
+    """Those of servers that did not answer, and with which nothing may be done."""
 
 
 class RequestAbort(TypedDict):

@@ -178,6 +178,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
     let (mut names, mut names_any) = (Vec::new(), false);
     let mut text = None::<LitStr>;
     let mut tag = quote! { None };
+    let mut also = Vec::new();
     let parser = meta::parser(|meta| {
         if meta.path.is_ident("key") {
             let path: LitStr = meta.value()?.parse()?;
@@ -208,7 +209,15 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             tag = quote! { Some((#whole, #field)) };
             return Ok(());
         }
-        Err(meta.error("there are `key`, `names`, `names_any`, `tag` and `text`"))
+        if meta.path.is_ident("also") {
+            return meta.parse_nested_meta(|other| {
+                let name = other.path.require_ident()?.to_string();
+                let place: LitStr = other.value()?.parse()?;
+                also.push(quote! { (#name, #place) });
+                Ok(())
+            });
+        }
+        Err(meta.error("there are `also`, `key`, `names`, `names_any`, `tag` and `text`"))
     });
     parser.parse2(arguments)?;
     let mut item: ItemStruct = syn::parse2(item)?;
@@ -224,7 +233,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
     let record = record(
         &item,
         &fields,
-        &quote! { key: #key, names: #names, names_any: #names_any, tag: #tag, text: #text, input: None, },
+        &quote! { key: #key, names: #names, names_any: #names_any, tag: #tag, text: #text, also: &[#(#also),*], input: None, },
     );
     let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
     let named = named(ident, key_name.as_deref(), &fields);
@@ -395,6 +404,7 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
             names_any: false,
             tag: None,
             text: None,
+            also: &[],
             input: Some(::sdk_transport::definition::Input { filter: #filter, finish: #finish }),
         },
     );

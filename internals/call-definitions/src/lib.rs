@@ -26,7 +26,8 @@ use proc_macro::TokenStream;
 /// camel case, or under `#[wire("…")]`. What the struct has no field for is kept in `extra`. `key = "…"` names the field
 /// by which others refer to the object (a path such as `metadata/uid`). `names(Cluster)` says that such an object can also be given
 /// where a `Cluster` is wanted, because it names one: a summary, for instance. `names_any` is for mere references. `text = "…"` names
-/// the field that is meant where a server sends text in the object's place.
+/// the field that is meant where a server sends text in the object's place. `also(state = "status/state")` gives a field another name in Python and
+/// JavaScript, under which people look for it.
 #[proc_macro_attribute]
 pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
     fields::model(arguments.into(), item.into())

@@ -350,7 +350,8 @@ impl<'a> Package<'a> {
             ".._calls",
             &["Calls", "Handle", "checked", "decisive", "keyed", "renamed"].map(is_base),
         );
-        import(".._model", &[("Model", has("(Model)") || has(", Model)"))]);
+        let model = ("Model", has("(Model)") || has(", Model)"));
+        import(".._model", &[model, is_base("other_name")]);
         import(
             ".._native",
             &[
@@ -483,6 +484,13 @@ impl<'a> Package<'a> {
                 "\n    @property\n    def {0}(self) -> {kind}:\n        {1}\n        return self._get(\"{0}\")\n",
                 field.name,
                 docstring(&self.told(field.doc)?.text, "        ")
+            );
+        }
+        for (name, place, field) in clients::other_names(record) {
+            let kind = &self.answered(&field.kind, false, true);
+            let kind = self.annotation(kind, &members, module);
+            module.body += &format!(
+                "\n    @other_name\n    def {name}(self) -> {kind}:\n        \"\"\"The same as `{place}`.\"\"\"\n        return self.{place}\n"
             );
         }
         Ok(())

@@ -252,18 +252,12 @@ impl<'a> File<'a> {
                 ("", "")
             };
             self.put(format!("  {}{mark}: {kind}{unset};\n", field.name));
-            if !is_given
-                && record
-                    .type_field()
-                    .is_some_and(|typed| typed.name == field.name)
-            {
-                let doc = format!(
-                    "The same as `{}`, by the server's name. It is not enumerable.",
-                    field.name
-                );
-                self.put(tsdoc(&doc, "  "));
-                self.put(format!("  readonly type: {kind};\n"));
-            }
+        }
+        for (name, place, field) in clients::other_names(record) {
+            let kind = self.expression(&field.kind, Side::Answered);
+            let doc = format!("The same as `{place}`. It is not enumerable.");
+            self.put(tsdoc(&doc, "  "));
+            self.put(format!("  readonly {name}: {kind};\n"));
         }
         if is_given {
             self.doc(
@@ -491,7 +485,7 @@ impl<'a> File<'a> {
             kinds.push(format!("{{ {} }}", fields.join("; ")));
         }
         let (name, mut given, mark) = options;
-        let whole = whole(&parameters, &kinds, call);
+        let (whole, required) = (whole(&parameters, &kinds, call), parameters.len());
         if !kinds.is_empty() {
             if last.0 == "call" {
                 kinds.push(self.uses(last.1));
@@ -546,10 +540,17 @@ impl<'a> File<'a> {
         if let Some(whole) = whole {
             // The second one is that of earlier releases: it is the last, which is what test libraries see of a method.
             let first = parameters[0].clone();
+            self.uses("CallOptions");
             let mut either = parameters.clone();
             either[0] = format!("{first} | {whole}");
-            either[1] = either[1].replacen(&format!("{name}:"), &format!("{name}?:"), 1);
-            for parameters in [&either, &parameters] {
+            for later in either.iter_mut().skip(1).filter(|it| is_needed(it)) {
+                *later = later.replacen(':', "?:", 1);
+            }
+            let in_one = match required {
+                1 => either.clone(),
+                _ => vec![format!("given: {whole}")],
+            };
+            for parameters in [&in_one, &parameters] {
                 let head = signature(&camel(call.function), parameters);
                 self.put(format!("  {head}: {kind};\n"));
             }
@@ -568,12 +569,20 @@ impl<'a> File<'a> {
 /// The type of all arguments in one object, if what a call must have can stand beside its options: `create({ cidr, vlan })`.
 fn whole(parameters: &[String], kinds: &[String], call: &Definition) -> Option<String> {
     let is_plain = |field: &&Field| {
-        field.of.is_empty() && matches!(field.kind, Type::Text | Type::Integer | Type::Count)
+        let is_word = matches!(field.kind, Type::Text | Type::Choice(_));
+        field.of.is_empty() && (is_word || matches!(field.kind, Type::Integer | Type::Count))
     };
     call.arguments.first().filter(is_plain)?;
     let is_named = parameters.iter().all(|it| !it.contains(" = "));
+    let (parameters, options) = (parameters.join("; "), kinds.join(" & "));
     (is_named && !kinds.is_empty())
-        .then(|| format!("({{ {} }} & {})", parameters.join("; "), kinds.join(" & ")))
+        .then(|| format!("({{ {parameters} }} & {options} & CallOptions)"))
+}
+
+/// Whether a parameter cannot be left out.
+fn is_needed(parameter: &str) -> bool {
+    let name = parameter.split(':').next();
+    !name.is_some_and(|name| name.ends_with('?'))
 }
 
 /// Words that JavaScript keeps for itself, among those that a noun or an option may have.

@@ -190,6 +190,15 @@ fn links(text: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<String, St
     Ok(out)
 }
 
+/// The other names of a model's fields: each with the way to it, such as `metadata.name`, and the field there.
+pub(crate) fn other_names(record: &Record) -> Vec<(&'static str, String, &'static Field)> {
+    let names = record.other_names().into_iter();
+    let names = names.filter(|_| record.input.is_none());
+    names
+        .filter_map(|(name, place)| Some((name, place.replace('/', "."), record.field_at(place)?)))
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     use std::fs;

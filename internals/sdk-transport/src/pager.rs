@@ -9,7 +9,7 @@ use std::{
 
 use futures_util::{Stream, StreamExt};
 
-use crate::{Error, List};
+use crate::{Error, List, call::Call};
 
 /// One page: its elements and how to ask for the next one.
 #[derive(Debug)]
@@ -22,7 +22,7 @@ pub struct Page<T> {
 
 type Fetch<T> = Pin<Box<dyn Future<Output = Result<Page<T>, Error>> + Send>>;
 
-/// A stream over all elements of a paged list.
+/// A stream over all elements of a paged list; `.await` gives all of them at once.
 ///
 /// The next page is asked for as soon as its token is known, while the elements of this one are handed out. A server
 /// that names the same page twice ends the stream with an error instead of a loop. After an error of a whole page the
@@ -33,6 +33,7 @@ pub struct Pager<T> {
     pending: Option<Fetch<T>>,
     arrived: Option<Result<Page<T>, Error>>,
     seen: Vec<String>,
+    is_endless: bool,
 }
 
 impl<T: Send + 'static> Pager<T> {
@@ -49,7 +50,15 @@ impl<T: Send + 'static> Pager<T> {
             pending: Some(first),
             arrived: None,
             seen: Vec::new(),
+            is_endless: false,
         }
+    }
+
+    /// The same for a list without an end, which nobody can await.
+    #[must_use]
+    pub fn endless(mut self) -> Self {
+        self.is_endless = true;
+        self
     }
 
     /// All elements.
@@ -125,6 +134,22 @@ impl<T: Send + 'static> Stream for Pager<T> {
     }
 }
 
+/// As [`Pager::collect_all`]; [`InvalidInput`](crate::ErrorKind::InvalidInput) for a list without an end, such as a watch.
+impl<T: Send + 'static> IntoFuture for Pager<T> {
+    type Output = Result<List<T>, Error>;
+    type IntoFuture = Call<List<T>>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        Call::new(async move {
+            if self.is_endless {
+                let error = Error::invalid_input("this list has no end, and cannot be awaited");
+                return Err(error.with_hint("read it as a `Stream`, one element after the other"));
+            }
+            self.collect_all().await
+        })
+    }
+}
+
 impl<T> Unpin for Pager<T> {}
 
 impl<T> std::fmt::Debug for Pager<T> {
@@ -151,6 +176,13 @@ mod tests {
     async fn every_element_of_every_page_is_there_once() {
         let all = Pager::new(page).collect_all().await.unwrap();
         assert_eq!(all.into_items(), (0..50).collect::<Vec<_>>());
+    }
+
+    #[tokio::test]
+    async fn a_list_is_awaited_unless_it_has_no_end() {
+        assert_eq!(Pager::new(page).await.unwrap().len(), 50);
+        let error = Pager::new(page).endless().await.unwrap_err();
+        assert_eq!(error.kind(), crate::ErrorKind::InvalidInput);
     }
 
     #[tokio::test]

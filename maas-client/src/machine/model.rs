@@ -110,7 +110,14 @@ pub struct ConstraintMatches {
 ///
 /// Where the server sends `null` or nothing, text is empty, lists are empty and numbers are 0; a field that may
 /// have no value says so by its type.
-#[model(key = "system_id")]
+#[model(
+    key = "system_id",
+    also(
+        memory_mib = "memory",
+        interfaces = "interface_set",
+        block_devices = "blockdevice_set"
+    )
+)]
 pub struct Machine {
     /// The key: six characters that never change.
     pub system_id: String,

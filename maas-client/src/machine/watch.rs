@@ -168,6 +168,7 @@ impl Machines {
             let (machines, filter) = (machines.clone(), filter.clone());
             async move { machines.changes(&filter, page).await }
         })
+        .endless()
     }
 }
 

@@ -16,7 +16,8 @@ impl State {
         let machines = self.nodes.iter().filter(|node| node.is_machine());
         let present = machines.count();
         let is_free = |node: &&Node| {
-            node.is_machine() && node.quirk == Quirk::None && node.status() == Status::Ready
+            let is_usual = node.quirk == Quirk::None && Quirk::of(node.hostname()) != Quirk::Frozen;
+            node.is_machine() && is_usual && node.status() == Status::Ready
         };
         let originals: Vec<Node> = self.nodes.iter().filter(is_free).cloned().collect();
         for (original, number) in originals.iter().cycle().zip(present + 1..=wanted) {

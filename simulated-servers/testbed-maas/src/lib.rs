@@ -537,17 +537,15 @@ impl Region {
     /// Lets the next deployment of the machine with this host name fail, with this reason.
     pub fn fail_next_deploy(&self, hostname: &str, reason: &str) {
         let mut state = self.state();
-        state
-            .deploy_orders
-            .entry(hostname.to_owned())
-            .or_default()
-            .fail = Some(reason.to_owned());
+        let hostname = state.hostname_of(hostname);
+        state.deploy_orders.entry(hostname).or_default().fail = Some(reason.to_owned());
     }
 
     /// Lets a testing script fail on the machine with this host name, with these last words: so many times, or until [`Region::pass_tests`].
     pub fn fail_test(&self, hostname: &str, script: &str, output: &str, times: Option<u32>) {
         let mut state = self.state();
-        let failing = state.failing_tests.entry(hostname.to_owned()).or_default();
+        let hostname = state.hostname_of(hostname);
+        let failing = state.failing_tests.entry(hostname).or_default();
         failing.retain(|test| test.script != script);
         failing.push(FailingTest {
             script: script.to_owned(),
@@ -558,7 +556,9 @@ impl Region {
 
     /// Lets all tests of the machine with this host name pass again.
     pub fn pass_tests(&self, hostname: &str) {
-        self.state().failing_tests.remove(hostname);
+        let mut state = self.state();
+        let hostname = state.hostname_of(hostname);
+        state.failing_tests.remove(&hostname);
     }
 
     /// Has MAAS lose the power controller of the machine with this host name, or reach it again.
@@ -577,11 +577,8 @@ impl Region {
     /// Lets all further deployments of the machine with this host name last this long.
     pub fn slow_deploy(&self, hostname: &str, lasts: Duration) {
         let mut state = self.state();
-        state
-            .deploy_orders
-            .entry(hostname.to_owned())
-            .or_default()
-            .lasts = Some(lasts);
+        let hostname = state.hostname_of(hostname);
+        state.deploy_orders.entry(hostname).or_default().lasts = Some(lasts);
     }
 
     /// Lets a full name in one of the region's domains stand for these addresses, as Palette does for the API server of a cluster. The name stays when the last

@@ -71,6 +71,7 @@ impl Region {
     pub fn slow_start(&self, hostname: &str, lasts: Duration) {
         let lasts = i64::try_from(lasts.as_micros()).unwrap_or(i64::MAX);
         let mut state = self.state();
-        state.slow_starts.insert(hostname.to_owned(), lasts);
+        let hostname = state.hostname_of(hostname);
+        state.slow_starts.insert(hostname, lasts);
     }
 }

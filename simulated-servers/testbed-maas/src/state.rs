@@ -175,9 +175,9 @@ impl State {
                     connect_rack(&mut json);
                 }
                 let mut node = recorded::node(json);
-                node.quirk = match Quirk::of(node.hostname()) {
-                    quirk if beginning.healthy && quirk != Quirk::Frozen => Quirk::None,
-                    quirk => quirk,
+                node.quirk = match beginning.healthy {
+                    true => Quirk::None,
+                    false => Quirk::of(node.hostname()),
                 };
                 nodes.push(node);
             }
@@ -332,6 +332,12 @@ impl State {
                 name: name.to_owned(),
                 admin: user["is_superuser"] == true,
             })
+    }
+
+    /// The host name of the machine with this system id; any other text is one already, also of a machine that is still to come.
+    pub(crate) fn hostname_of(&self, name: &str) -> String {
+        let node = self.nodes.iter().find(|node| node.system_id() == name);
+        node.map_or(name, Node::hostname).to_owned()
     }
 
     /// Lets `act` happen to a machine after `after`, unless its status changes before.

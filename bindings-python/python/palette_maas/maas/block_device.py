@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List
 
 
@@ -141,6 +141,11 @@ class BlockDevice(Model):
     def resource_uri(self) -> str:
         """Its path on the server."""
         return self._get("resource_uri")
+
+    @other_name
+    def type(self) -> BlockDeviceType:
+        """The same as `kind`."""
+        return self.kind
 
 
 class BlockDevices(Handle):

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List, WaitProgress
 
 
@@ -85,6 +85,11 @@ class BootResource(Model):
     def resource_uri(self) -> str:
         """Its path on the server."""
         return self._get("resource_uri")
+
+    @other_name
+    def type(self) -> BootResourceType:
+        """The same as `kind`."""
+        return self.kind
 
 
 class BootResourceFile(Model):

@@ -8,6 +8,7 @@ from typing import Any
 
 from .. import maas
 from .._calls import Calls, checked
+from .._model import other_name
 from .._native import ANY, List
 from . import _by_hand
 
@@ -56,6 +57,11 @@ class Event(_by_hand.Event):
     def created(self) -> datetime | None:
         """When."""
         return self._get("created")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class EventPage(_by_hand.EventPage):

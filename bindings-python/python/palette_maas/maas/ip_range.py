@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import KEEP, List
 
 
@@ -66,6 +66,11 @@ class IpRange(Model):
     def resource_uri(self) -> str:
         """Its path on the server."""
         return self._get("resource_uri")
+
+    @other_name
+    def type(self) -> IpRangeType:
+        """The same as `kind`."""
+        return self.kind
 
 
 class IpRanges(Calls):

@@ -9,7 +9,7 @@ from typing import Any, Final, Literal
 
 from .. import maas
 from .._calls import Calls, Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, KEEP, List, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -1085,6 +1085,21 @@ class Machine(Model):
     def resource_uri(self) -> str:
         """Its path on the server."""
         return self._get("resource_uri")
+
+    @other_name
+    def memory_mib(self) -> int:
+        """The same as `memory`."""
+        return self.memory
+
+    @other_name
+    def interfaces(self) -> list[maas.Interface]:
+        """The same as `interface_set`."""
+        return self.interface_set
+
+    @other_name
+    def block_devices(self) -> list[maas.BlockDevice]:
+        """The same as `blockdevice_set`."""
+        return self.blockdevice_set
 
 
 class MachineChange(Model):

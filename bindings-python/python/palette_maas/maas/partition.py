@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import maas
 from .._calls import Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List
 
 
@@ -81,6 +81,11 @@ class Partition(Model):
     def resource_uri(self) -> str:
         """Its path on the server; without a slash at the end."""
         return self._get("resource_uri")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class Partitions(Handle):

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List
 
 
@@ -232,6 +232,11 @@ class Script(Model):
     def resource_uri(self) -> str:
         """Its path on the server; without a slash at the end."""
         return self._get("resource_uri")
+
+    @other_name
+    def type(self) -> ScriptType:
+        """The same as `kind`."""
+        return self.kind
 
 
 class ScriptRevision(Model):

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import maas
 from .._calls import Calls, Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List
 
 
@@ -265,6 +265,11 @@ class ScriptSet(Model):
     def resource_uri(self) -> str:
         """Its path on the server."""
         return self._get("resource_uri")
+
+    @other_name
+    def type(self) -> ResultType:
+        """The same as `kind`."""
+        return self.kind
 
 
 class NodeResults(Calls):

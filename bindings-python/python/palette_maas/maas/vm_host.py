@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import maas
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List, Secret
 
 
@@ -107,6 +107,11 @@ class VmHost(Model):
         """Its path on the server."""
         return self._get("resource_uri")
 
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
+
 
 class VmHostResources(Model):
     """Processors, memory and storage of a VM host."""
@@ -173,6 +178,11 @@ class VmHostStoragePool(Model):
     def default(self) -> bool:
         """Whether new disks come here."""
         return self._get("default")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class VmHosts(Calls):

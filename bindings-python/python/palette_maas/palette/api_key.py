@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List, Secret
 
 
@@ -31,6 +31,16 @@ class ApiKey(Model):
     def status(self) -> ApiKeyStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ApiKeySpec(Model):

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
 
 
@@ -25,6 +25,16 @@ class AttachedPack(Model):
         """The pack with its values."""
         return self._get("spec")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class AttachedProfile(Model):
     """A profile that is attached to a cluster, with the packs' values there. Mirrors `v1SpectroClusterProfile`."""
@@ -40,6 +50,16 @@ class AttachedProfile(Model):
     def spec(self) -> AttachedProfileSpec:
         """What it consists of."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class AttachedProfileSpec(Model):
@@ -71,6 +91,11 @@ class AttachedProfileSpec(Model):
     def related_object(self) -> palette.Reference | None:
         """What it belongs to."""
         return self._get("related_object")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class DefinedProfileOptions(TypedDict):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 class Backup(Model):
@@ -141,6 +141,11 @@ class BackupLocationReference(Model):
         """The uid."""
         return self._get("uid")
 
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
+
 
 class BackupRequest(Model):
     """A request for backups, and what came of it. Mirrors `v1ClusterBackupStatusMeta`."""
@@ -228,6 +233,16 @@ class Backups(Model):
     def status(self) -> BackupsStatus:
         """The backups that there are."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class BackupsSpec(Model):
@@ -359,6 +374,16 @@ class Restores(Model):
     def status(self) -> RestoresStatus:
         """What was restored."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class RestoresSpec(Model):

@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List
 
 
@@ -39,6 +39,16 @@ class BackupLocation(Model):
         """What it is."""
         return self._get("spec")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class BackupLocationSpec(Model):
     """What a listed store for backups is. Mirrors `v1UserAssetsLocationSpec`."""
@@ -59,6 +69,11 @@ class BackupLocationSpec(Model):
     def kind(self) -> str:
         """The kind, as a free word."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class Bucket(Model):
@@ -117,6 +132,16 @@ class BucketLocation(Model):
         """Where it is."""
         return self._get("spec")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class BucketLocationSpec(Model):
     """Where a bucket for backups is. Mirrors `v1UserAssetsLocationS3Spec`."""
@@ -137,6 +162,11 @@ class BucketLocationSpec(Model):
     def kind(self) -> str:
         """The kind, as a free word."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class BackupLocations(Calls):

@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List, Secret
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -43,6 +43,16 @@ class CloudAccount(Model):
     def status(self) -> CloudAccountStatus | None:
         """Its state."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class CloudAccountSpec(Model):
@@ -111,6 +121,16 @@ class CloudAccountSummary(Model):
     def status(self) -> CloudAccountStatus:
         """Its state."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class CloudAccountSummarySpec(Model):

@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 
 
 class CloudConfig(Model):
@@ -40,6 +40,16 @@ class CloudConfig(Model):
     def status(self) -> CloudConfigStatus:
         """What came of it."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class CloudConfigSpec(Model):

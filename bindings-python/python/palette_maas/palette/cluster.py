@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
 
@@ -157,6 +157,16 @@ class Cluster(Model):
     def status(self) -> ClusterStatus | None:
         """How it is; for a moment after the creation there is none."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ClusterProfileStatusSummary(Model):
@@ -378,6 +388,11 @@ class PackStatus(Model):
     def manifests(self) -> list[PackManifestStatus]:
         """The state of its manifests."""
         return self._get("manifests")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class RepaveSummary(Model):
@@ -1496,6 +1511,18 @@ class ClusterHandle(Handle):
             "gpu_limit": gpu_limit,
             "extra": extra,
         }, timeout)
+
+    @checked
+    def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
+        """Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+
+        Args:
+            timeout: The longest time for each attempt, in seconds, instead of the client's.
+
+        Raises:
+            As `ClusterHandle.get`.
+        """
+        return self._client.invoke("ClusterHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
     def nodes(self, *, timeout: float | timedelta | None = None) -> List[palette.Machine]:
@@ -3225,6 +3252,18 @@ class AsyncClusterHandle(Handle):
             "gpu_limit": gpu_limit,
             "extra": extra,
         }, timeout)
+
+    @checked
+    async def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
+        """Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+
+        Args:
+            timeout: The longest time for each attempt, in seconds, instead of the client's.
+
+        Raises:
+            As `ClusterHandle.get`.
+        """
+        return await self._client.invoke("ClusterHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
     async def nodes(self, *, timeout: float | timedelta | None = None) -> List[palette.Machine]:

@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List
 from .._typing import NotRequired, TypedDict
 
@@ -53,6 +53,16 @@ class ClusterGroup(Model):
     def status(self) -> ClusterGroupStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ClusterGroupConfig(Model):
@@ -193,6 +203,11 @@ class ClusterGroupSpec(Model):
         """What it is made of."""
         return self._get("kind")
 
+    @other_name
+    def type(self) -> ClusterGroupType | None:
+        """The same as `kind`."""
+        return self.kind
+
 
 class ClusterGroupStatus(Model):
     """Whether a cluster group can be used. Mirrors `v1ClusterGroupStatus`."""
@@ -219,6 +234,16 @@ class ClusterGroupSummary(Model):
     def spec(self) -> ClusterGroupSummarySpec:
         """What it consists of."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ClusterGroupSummarySpec(Model):

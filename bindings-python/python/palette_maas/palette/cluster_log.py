@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 LogMode = Literal["cluster", "app"]
@@ -37,6 +37,16 @@ class LogRequest(Model):
     def status(self) -> LogRequestStatus:
         """Where it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class LogRequestSpec(Model):

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Literal
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 FipsMode = Literal["full", "none", "partial", "unknown"]
@@ -166,6 +166,21 @@ class ClusterOverview(Model):
     def status(self) -> ClusterOverviewStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def state(self) -> palette.ClusterState | None:
+        """The same as `status.state`."""
+        return self.status.state
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ClusterOverviewSpec(Model):
@@ -340,6 +355,21 @@ class ClusterSummary(Model):
     def status(self) -> ClusterSummaryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def state(self) -> palette.ClusterState | None:
+        """The same as `status.state`."""
+        return self.status.state
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ClusterSummarySpec(Model):
@@ -577,6 +607,11 @@ class ProfileSummary(Model):
     def scope(self) -> str:
         """Whom it belongs to."""
         return self._get("scope")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class ResourceCost(Model):

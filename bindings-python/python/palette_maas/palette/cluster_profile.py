@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -104,6 +104,21 @@ class ClusterProfile(Model):
         """Where it is in use."""
         return self._get("status")
 
+    @other_name
+    def version(self) -> str:
+        """The same as `spec.version`."""
+        return self.spec.version
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class ClusterProfileSpec(Model):
     """What a profile consists of. Mirrors `v1ClusterProfileSpec`."""
@@ -192,6 +207,21 @@ class ClusterProfileSummary(Model):
         """Where it is in use."""
         return self._get("status")
 
+    @other_name
+    def version(self) -> str:
+        """The same as `spec.version`."""
+        return self.spec.version
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class ClusterProfileTemplate(Model):
     """The packs of a profile. Mirrors `v1ClusterProfileTemplate`."""
@@ -248,6 +278,11 @@ class ClusterProfileTemplate(Model):
         """What opens the registries."""
         return self._get("pack_server_secret")
 
+    @other_name
+    def type(self) -> ProfileType | None:
+        """The same as `kind`."""
+        return self.kind
+
 
 class ClusterProfileVersion(Model):
     """A version of a profile and its uid. Mirrors `v1ClusterProfileVersion`."""
@@ -300,6 +335,16 @@ class Manifest(Model):
     def spec(self) -> ManifestSpec:
         """What it consists of."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ManifestContent(Model):
@@ -359,6 +404,16 @@ class ProfileName(Model):
     def spec(self) -> ProfileNameSpec:
         """Which version, and for which cloud."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ProfileNameSpec(Model):

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, Literal
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
 
 
@@ -219,6 +219,11 @@ class HostClusterEndpoint(Model):
     def kind(self) -> palette.HostEndpointType | None:
         """Through what."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> palette.HostEndpointType | None:
+        """The same as `kind`."""
+        return self.kind
 
 
 class HostClusterEndpointConfig(Model):

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -83,6 +83,16 @@ class ClusterTemplate(Model):
         """How it is."""
         return self._get("status")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class ClusterTemplateSpec(Model):
     """What a cluster template consists of. Mirrors `v1ClusterTemplateSpec`."""
@@ -155,6 +165,16 @@ class ClusterTemplateSummary(Model):
     def status(self) -> ClusterTemplateSummaryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ClusterTemplateSummarySpec(Model):

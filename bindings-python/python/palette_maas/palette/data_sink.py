@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
 
 
@@ -35,6 +35,11 @@ class AuditSink(Model):
     def kind(self) -> AuditSinkType | None:
         """What it is."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> AuditSinkType | None:
+        """The same as `kind`."""
+        return self.kind
 
 
 class CloudWatch(Model):
@@ -92,6 +97,16 @@ class DataSink(Model):
     def spec(self) -> DataSinkSpec:
         """What it consists of."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class DataSinkSpec(Model):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 class Event(Model):
@@ -46,6 +46,16 @@ class Event(Model):
     def source(self) -> EventSource | None:
         """Who says so."""
         return self._get("source")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class EventSource(Model):

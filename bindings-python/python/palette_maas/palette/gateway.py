@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List, Secret, WaitProgress
 
 
@@ -36,6 +36,16 @@ class Gateway(Model):
     def status(self) -> GatewayStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class GatewaySpec(Model):

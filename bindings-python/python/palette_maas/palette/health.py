@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 class Health(Model):
@@ -53,3 +53,8 @@ class HealthCondition(Model):
     def related_object(self) -> palette.Reference | None:
         """Whom it concerns."""
         return self._get("related_object")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind

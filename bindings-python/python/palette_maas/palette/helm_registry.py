@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -65,6 +65,16 @@ class HelmRegistry(Model):
     def status(self) -> HelmRegistryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class HelmRegistrySpec(Model):
@@ -133,6 +143,16 @@ class HelmRegistrySummary(Model):
     def status(self) -> RegistrySummaryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class HelmRegistrySummarySpec(Model):

@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List
 
 
@@ -31,6 +31,16 @@ class IpPool(Model):
     def status(self) -> IpPoolStatus:
         """Which of its addresses are taken."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class IpPoolSpec(Model):

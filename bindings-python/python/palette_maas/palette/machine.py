@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Literal
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 MachineState = Literal["Pending", "Provisioning", "Provisioned", "Running", "Deleting", "Deleted", "Failed", "Unknown"]
@@ -58,6 +58,16 @@ class Machine(Model):
         """How it is."""
         return self._get("status")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class MachineAddress(Model):
     """An address. Mirrors `v1MachineAddress`."""
@@ -73,6 +83,11 @@ class MachineAddress(Model):
     def kind(self) -> str:
         """`InternalIP` or `ExternalIP`."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class MachineHealth(Model):
@@ -120,6 +135,11 @@ class MachineHealthCondition(Model):
     def message(self) -> str:
         """A sentence."""
         return self._get("message")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class MachineNic(Model):

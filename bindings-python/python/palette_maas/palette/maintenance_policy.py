@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -28,6 +28,16 @@ class MaintenancePolicy(Model):
     def spec(self) -> MaintenancePolicySpec:
         """What it consists of."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class MaintenancePolicySpec(Model):
@@ -60,6 +70,16 @@ class MaintenancePolicySummary(Model):
     def status(self) -> MaintenancePolicySummaryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class MaintenancePolicySummarySpec(Model):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from .._model import Model
+from .._model import Model, other_name
 
 
 class Condition(Model):
@@ -44,6 +44,11 @@ class Condition(Model):
     def last_transition_time(self) -> datetime | None:
         """When its status last changed."""
         return self._get("last_transition_time")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class Metadata(Model):

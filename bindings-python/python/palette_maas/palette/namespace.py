@@ -4,7 +4,7 @@ from __future__ import annotations
 
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 class GpuLimit(Model):
@@ -58,6 +58,16 @@ class NamespaceLimits(Model):
     def status(self) -> palette.ResourceStatus:
         """Whether it could be set up."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class NamespaceResources(Model):

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -410,6 +410,11 @@ class UpdateStrategy(Model):
     def max_unavailable(self) -> str | None:
         """The most missing nodes: a number or a percentage. For `Custom` only."""
         return self._get("max_unavailable")
+
+    @other_name
+    def type(self) -> UpdateStrategyType | None:
+        """The same as `kind`."""
+        return self.kind
 
 
 class NodePoolHandle(Handle):

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 
@@ -72,6 +72,21 @@ class Notification(Model):
     def kind(self) -> NotificationType | None:
         """What it is about."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> NotificationType | None:
+        """The same as `kind`."""
+        return self.kind
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class NotificationAction(Model):

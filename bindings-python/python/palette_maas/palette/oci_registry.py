@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List, WaitProgress
 
 
@@ -47,6 +47,16 @@ class BasicOciRegistry(Model):
     def status(self) -> OciRegistryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class BasicOciRegistrySpec(Model):
@@ -119,6 +129,16 @@ class OciRegistry(Model):
     def status(self) -> palette.RegistrySummaryStatus:
         """How far it has been read."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class OciRegistryStatus(Model):

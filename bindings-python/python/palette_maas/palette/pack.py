@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -188,6 +188,11 @@ class Pack(Model):
         """What can be asked of it."""
         return self._get("template")
 
+    @other_name
+    def type(self) -> PackType | None:
+        """The same as `kind`."""
+        return self.kind
+
 
 class PackDependency(Model):
     """A pack that another one needs. Mirrors `v1PackDependency`."""
@@ -234,6 +239,16 @@ class PackFamily(Model):
     def spec(self) -> PackFamilySpec:
         """What it is, and where it is to be had."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class PackFamilySpec(Model):
@@ -286,6 +301,11 @@ class PackFamilySpec(Model):
         """Where it comes from."""
         return self._get("kind")
 
+    @other_name
+    def type(self) -> PackType | None:
+        """The same as `kind`."""
+        return self.kind
+
 
 class PackField(Model):
     """A field of a pack's values. Mirrors `v1PackSchema`."""
@@ -331,6 +351,11 @@ class PackField(Model):
     def kind(self) -> str:
         """What kind of value it is."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class PackInRegistry(Model):
@@ -460,6 +485,11 @@ class PackParameter(Model):
     def value(self) -> str:
         """The value."""
         return self._get("value")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class PackParameterChoice(Model):
@@ -688,6 +718,16 @@ class PackVersion(Model):
     def spec(self) -> Pack:
         """What it consists of."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class PackVersions(Model):

@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, WaitProgress
 from .._pages import AsyncPages, Pages
 
@@ -42,6 +42,16 @@ class PackRegistry(Model):
     def status(self) -> PackRegistryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class PackRegistrySpec(Model):
@@ -110,6 +120,16 @@ class PackRegistrySummary(Model):
     def status(self) -> palette.RegistrySummaryStatus:
         """How far it has been read."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class PackRegistrySummarySpec(Model):

@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List
 from .._typing import NotRequired, TypedDict
 
@@ -74,6 +74,11 @@ class AlertChannel(Model):
         """The uid."""
         return self._get("uid")
 
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
+
 
 class AlertRequest(Model):
     """The request that tells of an alert. Mirrors `v1Channel.http`."""
@@ -132,6 +137,16 @@ class Project(Model):
         """Name and uid."""
         return self._get("metadata")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class ProjectCleanUp(Model):
     """How far the deletion of a project is. Mirrors `v1ProjectCleanUpStatus`."""
@@ -173,6 +188,16 @@ class ProjectDetails(Model):
     def status(self) -> ProjectStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ProjectSpec(Model):

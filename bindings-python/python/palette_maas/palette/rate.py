@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 RatePeriod = Literal["hourly", "monthly", "yearly"]
@@ -68,6 +68,11 @@ class CloudInstanceType(Model):
     def kind(self) -> str:
         """The kind."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class CloudRate(Model):
@@ -147,6 +152,11 @@ class ComputeRate(Model):
     def kind(self) -> str:
         """The kind."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class InstanceCost(Model):
@@ -263,6 +273,11 @@ class StorageRate(Model):
     def kind(self) -> str:
         """The kind."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
 
 
 class StorageType(Model):

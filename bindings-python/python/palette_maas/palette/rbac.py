@@ -4,7 +4,7 @@ from __future__ import annotations
 
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 class Rbac(Model):
@@ -26,6 +26,16 @@ class Rbac(Model):
     def status(self) -> ResourceStatus:
         """Whether it could be done."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class RbacSpec(Model):
@@ -106,6 +116,11 @@ class RoleBinding(Model):
         """How far it reaches."""
         return self._get("kind")
 
+    @other_name
+    def type(self) -> palette.BindingType | None:
+        """The same as `kind`."""
+        return self.kind
+
 
 class RoleReference(Model):
     """A role of Kubernetes. Mirrors `v1ClusterRoleRef`."""
@@ -142,3 +157,8 @@ class Subject(Model):
     def kind(self) -> palette.SubjectType | None:
         """The kind."""
         return self._get("kind")
+
+    @other_name
+    def type(self) -> palette.SubjectType | None:
+        """The same as `kind`."""
+        return self.kind

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List, Secret
 from .._typing import NotRequired, TypedDict
 
@@ -88,6 +88,11 @@ class RegistryAuth(Model):
     def username(self) -> str:
         """The user's name."""
         return self._get("username")
+
+    @other_name
+    def type(self) -> RegistryAuthType | None:
+        """The same as `kind`."""
+        return self.kind
 
 
 class RegistryAuthOptions(TypedDict):

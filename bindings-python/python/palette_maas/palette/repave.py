@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Literal
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 RepaveState = Literal["Pending", "Approved", "Reverted"]
@@ -60,6 +60,16 @@ class Repave(Model):
     def status(self) -> RepaveStatus:
         """Where it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class RepaveReason(Model):

@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
@@ -118,6 +118,16 @@ class Role(Model):
         """How it is."""
         return self._get("status")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class RoleSpec(Model):
     """What a role allows. Mirrors `v1RoleSpec`."""
@@ -138,6 +148,11 @@ class RoleSpec(Model):
     def origin(self) -> RoleOrigin | None:
         """Who made it."""
         return self._get("origin")
+
+    @other_name
+    def type(self) -> RoleOrigin | None:
+        """The same as `origin`."""
+        return self.origin
 
 
 class RoleStatus(Model):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 BillFormat = Literal["cyclonedx-json", "github-json", "spdx-json", "syft-json"]
@@ -57,6 +57,16 @@ class ScanSchedule(Model):
     def spec(self) -> ScanScheduleSpec:
         """The kinds of scans."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class ScanScheduleSpec(Model):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 
 
 class KubeBenchFinding(Model):
@@ -89,6 +89,11 @@ class KubeBenchNode(Model):
         """How many warn."""
         return self._get("warned")
 
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
+
 
 class KubeBenchReport(Model):
     """A report on configuration security (CIS). Mirrors `v1ClusterScanLogKubeBench`."""
@@ -109,6 +114,16 @@ class KubeBenchReport(Model):
     def status(self) -> KubeBenchStatus:
         """What was found."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class KubeBenchStatus(Model):
@@ -244,6 +259,16 @@ class KubeHunterReport(Model):
     def status(self) -> KubeHunterStatus:
         """What was found."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class KubeHunterStatus(Model):
@@ -431,6 +456,16 @@ class SonobuoyReport(Model):
     def status(self) -> SonobuoyStatus:
         """What was found."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class SonobuoyStatus(Model):
@@ -623,6 +658,11 @@ class SyftPackage(Model):
         """The version."""
         return self._get("version")
 
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind
+
 
 class SyftReport(Model):
     """A report on software and its vulnerabilities. Mirrors `v1ClusterScanLogSyft`."""
@@ -643,6 +683,16 @@ class SyftReport(Model):
     def status(self) -> SyftStatus:
         """What was found."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class SyftStatus(Model):
@@ -725,3 +775,8 @@ class SyftVulnerability(Model):
     def vulnerability(self) -> str:
         """The vulnerability's number, e.g. of CVE."""
         return self._get("vulnerability")
+
+    @other_name
+    def type(self) -> str:
+        """The same as `kind`."""
+        return self.kind

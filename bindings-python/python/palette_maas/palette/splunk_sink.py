@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Handle, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import Secret
 from .._typing import NotRequired, TypedDict
 
@@ -87,6 +87,16 @@ class SplunkSink(Model):
     def status(self) -> SplunkSinkStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class SplunkSinkSpec(Model):

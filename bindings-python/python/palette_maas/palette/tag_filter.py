@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
 
@@ -104,6 +104,16 @@ class TagFilter(Model):
         """What it consists of."""
         return self._get("spec")
 
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
+
 
 class TagFilterSpec(Model):
     """Which tags a filter lets through. Mirrors `v1TagFilterSpec`."""
@@ -130,6 +140,16 @@ class TagFilterSummary(Model):
     def spec(self) -> TagFilterSummarySpec:
         """What it consists of."""
         return self._get("spec")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class TagFilterSummarySpec(Model):

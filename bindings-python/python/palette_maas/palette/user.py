@@ -9,7 +9,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import ANY, List
 from .._pages import AsyncPages, Pages
 
@@ -54,6 +54,16 @@ class UserAccount(Model):
     def status(self) -> UserAccountStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class UserAccountSpec(Model):
@@ -143,6 +153,16 @@ class UserSummary(Model):
     def status(self) -> UserAccountStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class UserSummarySpec(Model):

@@ -8,7 +8,7 @@ from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
-from .._model import Model
+from .._model import Model, other_name
 from .._native import List
 from .._typing import NotRequired, TypedDict
 
@@ -48,6 +48,16 @@ class Workspace(Model):
     def status(self) -> WorkspaceStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class WorkspaceCluster(Model):
@@ -307,6 +317,16 @@ class WorkspaceSummary(Model):
     def status(self) -> WorkspaceSummaryStatus:
         """How it is."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class WorkspaceSummaryQuota(Model):

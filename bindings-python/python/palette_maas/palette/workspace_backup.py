@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from .. import palette
-from .._model import Model
+from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
 
 
@@ -173,6 +173,16 @@ class WorkspaceBackups(Model):
     def status(self) -> WorkspaceBackupsStatus:
         """The backups that there are."""
         return self._get("status")
+
+    @other_name
+    def name(self) -> str:
+        """The same as `metadata.name`."""
+        return self.metadata.name
+
+    @other_name
+    def uid(self) -> str:
+        """The same as `metadata.uid`."""
+        return self.metadata.uid
 
 
 class WorkspaceBackupsSpec(Model):

@@ -182,6 +182,8 @@ pub struct Record {
     pub tag: Option<(&'static str, &'static str)>,
     /// The field that is meant where a server sends text in the object's place.
     pub text: Option<&'static str>,
+    /// Other names under which people look for a field, each with its place, such as `status/state`.
+    pub also: &'static [(&'static str, &'static str)],
     /// How it is sent, if it is what a call takes.
     pub input: Option<Input>,
     /// Each name that a server may use for a field, sorted, with the field's index.
@@ -190,6 +192,31 @@ pub struct Record {
 }
 
 impl Record {
+    /// The other names of fields in Python and JavaScript, with their places: those in [`also`](Self::also), `type` where the server calls a field so, and
+    /// `name` and `uid` of the object's metadata.
+    pub fn other_names(&self) -> Vec<(&'static str, &'static str)> {
+        let typed = self.fields.iter().find(|field| field.wire == "type");
+        let of_metadata = [("name", "metadata/name"), ("uid", "metadata/uid")];
+        let mut names = self.also.to_vec();
+        names.extend(typed.map(|field| ("type", field.name)));
+        names.extend(of_metadata);
+        names.retain(|(name, place)| {
+            self.field_at(name).is_none() && self.field_at(place).is_some()
+        });
+        names
+    }
+
+    /// The field at a place such as `metadata/name`, if all that lies above it is always there.
+    pub fn field_at(&self, place: &str) -> Option<&'static Field> {
+        let (name, rest) = place.split_once('/').unwrap_or((place, ""));
+        let field = self.fields.iter().find(|field| field.name == name)?;
+        match field.kind {
+            _ if rest.is_empty() => Some(field),
+            Type::Record(record) => record().field_at(rest),
+            _ => None,
+        }
+    }
+
     /// The index of the field that a server means by a name: its place on the wire, or its own name in either case.
     pub fn place(&self, name: &str) -> Option<usize> {
         // By length first: most comparisons are then of numbers.

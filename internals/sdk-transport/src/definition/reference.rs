@@ -48,12 +48,6 @@ impl Record {
         kinds
     }
 
-    /// The field that the server calls `type`, where it has another name here.
-    pub fn type_field(&self) -> Option<&'static Field> {
-        let mut fields = self.fields.iter();
-        fields.find(|field| field.wire == "type" && field.name != "type")
-    }
-
     /// Whether an object of these kinds names one of this record.
     fn is_named_by<'a>(&self, mut kinds: impl Iterator<Item = &'a str>) -> bool {
         // Palette shows the objects of a MAAS region as `MaasZone` and the like.
@@ -237,7 +231,7 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
 ///
 /// `records` has the [kinds](Record::kinds) of each record and the records in its fields; `answers` the record of each call, e.g. of
 /// `Machines.get`. Where it depends on the object's `type`, there is an object of records by that, with the others under an empty name.
-/// `type` of a record is the name of [the field that the server calls so](Record::type_field).
+/// `also` of a record has the [other names of its fields](Record::other_names).
 pub fn kinds<A: Api>() -> Value {
     let (mut answers, mut records) = (BTreeMap::new(), BTreeMap::new());
     let mut open = Vec::new();
@@ -268,7 +262,7 @@ pub fn kinds<A: Api>() -> Value {
             json!({
                 "kinds": record.kinds(),
                 "fields": fields,
-                "type": record.type_field().map(|field| field.name),
+                "also": record.other_names(),
             }),
         );
     }
