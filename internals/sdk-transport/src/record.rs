@@ -1,6 +1,6 @@
 //! Traces as plain records, for programs that have no `tracing` subscriber: Python's `logging` and Node's hook.
 
-use std::fmt;
+use std::{fmt, sync::LazyLock};
 
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -8,6 +8,7 @@ use tracing::{
     Dispatch, Event, Metadata, Subscriber,
     field::{Field, Visit},
     span::{Attributes, Id, Record as Values},
+    subscriber::NoSubscriber,
 };
 use tracing_subscriber::{
     Layer,
@@ -67,6 +68,9 @@ impl fmt::Display for Record {
 ///
 /// The listener is called in the middle of a call, on whatever thread carries it out, so it must not wait.
 pub fn tell(listener: impl Fn(Record) + Send + Sync + 'static) -> Dispatch {
+    // While there is one subscriber alone, `tracing` lets whichever thread comes to a span first decide for good whether anybody wants it.
+    static SECOND: LazyLock<Dispatch> = LazyLock::new(|| Dispatch::new(NoSubscriber::new()));
+    LazyLock::force(&SECOND);
     Dispatch::new(Registry::default().with(Tell(listener)))
 }
 
@@ -193,5 +197,20 @@ impl Visit for Collect {
 
     fn record_bool(&mut self, field: &Field, value: bool) {
         self.put(field, value.into());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_thread_that_nobody_listens_to_does_not_silence_the_others() {
+        let say = || tracing::warn!("something");
+        let (told, heard) = std::sync::mpsc::channel();
+        let listener = tell(move |record| told.send(record.message).unwrap());
+        std::thread::spawn(say).join().unwrap();
+        tracing::dispatcher::with_default(&listener, say);
+        assert_eq!(heard.try_iter().collect::<Vec<_>>(), ["something"]);
     }
 }
