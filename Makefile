@@ -1,11 +1,11 @@
 # Thin on purpose: each target is one command that can also be typed.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api generate test lint rust python node docs live prove bench packages image licences clean
+.PHONY: help demo cluster-api generate test lint rust rust-quick rust-long python node docs live prove bench packages image licences clean
 
 # Clippy is the compiler with more lints: what it builds is linted and can be run, so that `make test` compiles everything once.
-lint rust python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
-lint rust python node docs: export CLIPPY_ARGS = -Dwarnings
+lint rust-quick rust-long python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
+lint rust-quick rust-long python node docs: export CLIPPY_ARGS = -Dwarnings
 
 help: ## This list.
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t12
@@ -23,12 +23,20 @@ lint: ## Format and lints.
 	cargo fmt --all --check
 	bash tests/compile.sh
 
-# A third of their time tests wait for simulated servers.
-rust: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace
+# These never wait for a clock, and take minutes: they get the processors whenever the others wait.
+long = every_edit:: several_programs::
 
-rust: lint ## The Rust tests, and whether what is generated is current.
-	cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace --tests
-	tests/targets.sh
+rust: rust-quick rust-long ## The Rust tests, and whether what is generated is current.
+
+# A third of their time tests wait for simulated servers.
+rust-quick: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+rust-quick: lint
+	$(cargo_test) --tests -- $(long:%=--skip %)
+
+rust-long: lint
+	nice -n 5 $(cargo_test) --test it -- $(long)
+	nice -n 5 tests/targets.sh
 
 python: ## pytest, the examples, mypy, stubtest and pyright.
 	bash bindings-python/test.sh
@@ -67,7 +75,7 @@ cluster-api: ## Clusters through Cluster API's real controllers. Needs Go 1.25 o
 	cargo test --locked -p lifecycle-driver --test it -- --ignored --nocapture cluster_api
 
 docs: lint ## The examples in the documentation of the crates, and its pages without warnings, in target/doc.
-	RUSTDOC=tests/rustdoc.sh cargo --config tests/optimised.toml test --locked --quiet --workspace --doc
+	RUSTDOC=tests/rustdoc.sh nice -n 5 $(cargo_test) --doc
 
 packages: ## Everything that is published, for this machine: packed, installed, run, and measured, in target/packages. PLATFORM=linux-arm64 packs for another one.
 	bash tests/packages.sh

@@ -21,7 +21,7 @@ environment=$("$python" -VV; printf '%s\n' "$root" "${packages[@]}")
 if ! is_done environment.done <<<"$environment"; then
     rm -rf venv
     "$python" -m venv venv
-    venv/bin/pip install --quiet --disable-pip-version-check "${packages[@]}"
+    venv/bin/pip install --quiet --no-compile --disable-pip-version-check "${packages[@]}"
     echo "$PWD/installed" >"$(venv/bin/python -c 'import sysconfig; print(sysconfig.get_path("purelib"))')/palette-maas.pth"
     echo "$environment" >environment.done
 fi

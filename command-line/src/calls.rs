@@ -25,7 +25,7 @@ use crate::{answer, value, words};
 pub(crate) use begun::Begun;
 pub(crate) use commands::known;
 pub(crate) use commands::{Calls, Known, arguments, command, takes_options_file};
-use commands::{IGNORE_NOT_FOUND, OPTIONS, SHOW_SECRETS, options};
+use commands::{IGNORE_NOT_FOUND, OPTIONS, SHOW_SECRETS, command_with, options};
 use hardware::Hardware;
 pub(crate) use hardware::Only;
 
@@ -281,8 +281,14 @@ impl Call {
     fn parse<A: Api>(name: &'static str, words: Vec<OsString>) -> Result<Self, clap::Error> {
         let program = format!("palette-maas {name}");
         let known = known::<A>();
-        let mut command = command::<A>(name).bin_name(&program);
-        let words = words::meant(words, &known).map_err(|refusal| {
+        let words = words::meant(words, &known);
+        let named = words.as_ref().unwrap_or_else(|refusal| &refusal.call);
+        let first = named
+            .first()
+            .map(|word| word.to_string_lossy().replace('-', "_"));
+        let is_meant = |resource: &str| first.as_deref() == Some(resource);
+        let mut command = command_with::<A>(name, &is_meant).bin_name(&program);
+        let words = words.map_err(|refusal| {
             command.build();
             let mut named = command.clone();
             for word in refusal.call {

@@ -124,7 +124,7 @@ def missing(of: object, name: str, elsewhere: Callable[[], str | None]) -> Attri
     if not name.startswith("_") and (line := elsewhere()):
         return AttributeError(f"{message}; write {line}")
     # Python itself would take `power_state` for `power_cycle`, not for `query_power_state`.
-    longer = [known for known in dir(of) if known.endswith(f"_{name}") and not known.startswith("_")]
+    longer = [known for known in dir(type(of)) if known.endswith(f"_{name}") and not known.startswith("_")]
     if len(longer) == 1:
         return AttributeError(f"{message}; did you mean {longer[0]!r}?")
     return AttributeError(message, name=name, obj=of)

@@ -54,6 +54,11 @@ pub(crate) fn known<A: Api>() -> Calls {
 
 /// The command that takes every call of this client.
 pub(crate) fn command<A: Api>(name: &'static str) -> Command {
+    command_with::<A>(name, &|_| true)
+}
+
+/// The same with the calls of some resources only: writing the help of all takes longer than most calls.
+pub(super) fn command_with<A: Api>(name: &'static str, is_meant: &dyn Fn(&str) -> bool) -> Command {
     let mut command = Command::new(name)
         .about(format!(
             "Any call of {}",
@@ -71,8 +76,11 @@ pub(crate) fn command<A: Api>(name: &'static str) -> Command {
             !all.contains_key(noun) && stem.is_some_and(|stem| resource.starts_with(stem))
         };
         let one = nouns.find(|noun| is_one(noun));
+        let is_meant =
+            resource.is_empty() || is_meant(resource) || one.as_deref().is_some_and(is_meant);
         let calls = calls
             .values()
+            .filter(|_| is_meant)
             .map(|known| call_command::<A>(name, resource, known));
         command = if resource.is_empty() {
             command.subcommands(calls)

@@ -64,7 +64,10 @@ async fn a_plan_is_shown_and_saved_at_once() {
         run(at(&testbed, folder.path(), &words))
     };
     let (code, out, err) = palette_maas("plan two.yaml --out lab.json").await;
-    assert!(code == 0 && out.contains("lab will be"), "{out}{err}");
+    assert!(
+        code == 0 && out.contains("lab will get 2 machines"),
+        "{out}{err}"
+    );
     let (code, _, err) = palette_maas("apply lab.json").await;
     assert!(code == 1 && err.contains("FILE --plan lab.json"), "{err}");
     let (code, _, err) = palette_maas("apply two.yaml --plan lab.json").await;

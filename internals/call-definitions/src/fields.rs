@@ -251,10 +251,14 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             .wire
             .as_ref()
             .map_or_else(|| camel(name), LitStr::value);
+        // By length first: a machine has a hundred fields, and a build that is not optimised would compare with each.
+        let (length, other_length) = (name.len(), other.len());
         if *name == other {
-            quote! { #name }
+            quote! { (#length, #name) }
+        } else if length == other_length {
+            quote! { (#length, #name | #other) }
         } else {
-            quote! { #name | #other }
+            quote! { (#length, #name) | (#other_length, #other) }
         }
     });
     Ok(quote! {
@@ -277,7 +281,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
                 name: &str,
                 from: &mut A,
             ) -> Result<bool, A::Error> {
-                match name {
+                match (name.len(), name) {
                     #(#found => ::sdk_transport::definition::read_field(&mut self.#idents, from),)*
                     _ => Ok(false),
                 }

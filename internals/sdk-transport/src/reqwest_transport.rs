@@ -50,11 +50,12 @@ impl ReqwestTransport {
         let tls = options.tls;
         // A proxy has to be asked for the real host.
         let server_name = tls.server_name.as_ref().filter(|_| proxy.is_none());
+        builder =
+            builder.tls_backend_preconfigured(tls.client_config(options.origin, proxy.is_some())?);
         builder = match proxy {
             Some(proxy) => builder.proxy(proxy),
             None => builder.no_proxy(),
         };
-        builder = builder.tls_backend_preconfigured(tls.client_config(options.origin)?);
         if let (Some(name), Some(host)) = (server_name, options.origin.host_str()) {
             builder = builder.dns_resolver(Arc::new(Alias {
                 name: name.clone(),

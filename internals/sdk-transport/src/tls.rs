@@ -43,8 +43,12 @@ pub fn install_crypto_provider() {
 }
 
 impl TlsOptions {
-    /// The configuration of a client whose server is at `origin`.
-    pub(crate) fn client_config(&self, origin: &Url) -> Result<ClientConfig, Error> {
+    /// The configuration of a client whose server is at `origin`, directly or behind a proxy.
+    pub(crate) fn client_config(
+        &self,
+        origin: &Url,
+        has_proxy: bool,
+    ) -> Result<ClientConfig, Error> {
         let provider = provider()?;
         let mut given = self.given()?;
         if origin.scheme() == "https" && !self.only_these_ca && !self.accept_any_certificate {
@@ -52,6 +56,9 @@ impl TlsOptions {
         }
         let trust = if self.accept_any_certificate {
             Trust::Anybody
+        } else if origin.scheme() == "http" && !has_proxy {
+            // It meets no certificate, and reading the authorities takes longer than a call.
+            Trust::Nobody
         } else {
             match self.authorities(&given, &provider) {
                 Ok(authorities) => Trust::These { given, authorities },

@@ -59,7 +59,7 @@ impl Driver {
     ///
     /// Palette begins on a small cluster that the caller brings (`kind create cluster` will do, on a machine that reaches both Palette and MAAS)
     /// and moves to machines of MAAS from there. What has to be applied to it is written to the file `manifest`, which only its owner can read; the event
-    /// [`ApplyManifest`](EventKind::ApplyManifest) says when. Whoever listens applies it, or a person does.
+    /// [`ApplyManifest`](crate::EventKind::ApplyManifest) says when. Whoever listens applies it, or a person does.
     ///
     /// The same call goes on with an installation that was broken off, and answers at once for a gateway that runs as described. One that does not is made so,
     /// as [`Driver::update`] does it with clusters: it grows from one node to three once there are machines and addresses for them, and gets other machines,
