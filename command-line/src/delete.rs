@@ -143,6 +143,10 @@ async fn delete(
                 if !is_alone {
                     say!("is not there");
                 }
+                let error = match target.driver {
+                    AnyDriver::Pools(_) => error,
+                    _ => error.with_hint("look at its name and at the project; machine pools go by their document: `palette-maas delete FILE`"),
+                };
                 if !arguments.ignore_not_found {
                     deleted.push(target.answer(Err(error)));
                 }

@@ -94,7 +94,10 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         Err(error) => {
             if simulate::is_meant(&words, &error) {
                 // Whoever reads it may go away.
-                let _ = simulate::forget_servers(&Output::new(Writing::default()), Shell::usual());
+                let _ = simulate::forget_servers(
+                    &Output::new(Writing::default()),
+                    Shell::among(&words),
+                );
             }
             return refuse(&error);
         }

@@ -28,7 +28,7 @@ pub(crate) struct ServiceArguments {
     #[arg(value_name = "FILE|CLUSTER", value_parser = NonEmptyStringValueParser::new())]
     name: String,
     /// Restart the servers
-    #[arg(long)]
+    #[arg(long, alias = "restart")]
     reboot: bool,
     /// Run this testing script of MAAS on them, by its name or a tag; as often as there are scripts
     #[arg(long, value_name = "SCRIPT")]

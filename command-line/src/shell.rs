@@ -1,5 +1,7 @@
 //! Lines that set variables in the shell which reads them.
 
+use std::ffi::OsString;
+
 use clap::ValueEnum;
 
 /// Whose words a line has.
@@ -24,6 +26,13 @@ impl Shell {
         }
     }
 
+    /// The one that `--shell` names among words that cannot be understood as a whole.
+    pub(crate) fn among(words: &[OsString]) -> Self {
+        let named = words.iter().skip_while(|word| *word != "--shell").nth(1);
+        let named = named.and_then(|name| Self::from_str(name.to_str()?, true).ok());
+        named.unwrap_or_else(Self::usual)
+    }
+
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Sh => "sh",
@@ -43,8 +52,10 @@ impl Shell {
     /// One line after which these variables name nothing, and the last one is gone.
     pub(crate) fn forget(self, emptied: &[&str], removed: &str) -> String {
         // Windows takes an empty variable for none, and stored servers would count then: a blank is a value.
-        let blank = emptied.iter().map(|name| self.set(name, " "));
-        let on_windows: Vec<String> = blank.chain([self.set(removed, "")]).collect();
+        let blank = |between: &str| {
+            let blank: Vec<String> = emptied.iter().map(|name| self.set(name, " ")).collect();
+            blank.join(between)
+        };
         match self {
             Self::Sh => {
                 let empty: Vec<String> = emptied.iter().map(|name| format!("{name}=")).collect();
@@ -53,8 +64,8 @@ impl Shell {
                     format!("command -v unset >/dev/null && unset {removed} || set -e {removed}");
                 format!("export {}; {unset}", empty.join(" "))
             }
-            Self::Powershell => on_windows.join("; "),
-            Self::Cmd => on_windows.join(" & "),
+            Self::Powershell => format!("{}; $env:{removed} = $null", blank("; ")),
+            Self::Cmd => format!("{} & {}", blank(" & "), self.set(removed, "")),
         }
     }
 
@@ -64,5 +75,25 @@ impl Shell {
             Self::Sh | Self::Powershell => "#",
             Self::Cmd => "rem",
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_shell_gets_its_own_words() {
+        let lines = |shell: Shell| [shell.set("A", "it's $x"), shell.forget(&["A"], "B")];
+        assert_eq!(
+            lines(Shell::Powershell),
+            ["$env:A = 'it''s $x'", "$env:A = ' '; $env:B = $null"]
+        );
+        assert_eq!(
+            lines(Shell::Cmd),
+            ["set \"A=it's $x\"", "set \"A= \" & set \"B=\""]
+        );
+        let words = ["simulate", "--shell", "pwsh", "--speeed"].map(OsString::from);
+        assert_eq!(Shell::among(&words), Shell::Powershell);
     }
 }

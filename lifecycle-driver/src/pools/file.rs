@@ -82,7 +82,7 @@ impl PoolsFile {
         });
         given
             .map(|(pool, text)| {
-                if text.trim_end().contains('\n') {
+                if text.trim_end().contains('\n') || text.starts_with('#') && text.ends_with('\n') {
                     return Ok((pool, user_data(text)));
                 }
                 let read = read_beside(&self.folder, text, &format!("user_data of {pool}"))?;

@@ -1,4 +1,4 @@
-//! Deletions that somebody left before their end.
+//! Deletions that somebody left before their end, or that meet a creation.
 #![allow(clippy::unwrap_used)]
 
 use std::time::Duration;
@@ -49,4 +49,24 @@ async fn the_next_deletion_removes_the_cloud_account_that_the_first_one_left() {
     );
     let gone = bench.driver.delete(&document.name).await.unwrap_err();
     assert_eq!(gone.kind(), ErrorKind::NotFound);
+}
+
+/// The deletion of the last cluster that used it comes in between.
+#[tokio::test(flavor = "multi_thread")]
+async fn an_account_that_goes_while_a_cluster_is_created_is_made_again() {
+    let bench = bench().await;
+    let (document, _) = document();
+    let palette = palette(&bench);
+    let accounts = || palette.cloud_accounts().list(&CloudAccountFilter::new());
+    let mut creation = bench.driver.apply(&document, &ApplyOptions::new());
+    while let Some(event) = creation.next().await {
+        if event.to_string().contains("creating the cluster") {
+            break;
+        }
+    }
+    let first = accounts().await.unwrap()[0].metadata.uid.clone();
+    palette.cloud_account(&first).delete().await.unwrap();
+    creation.finish().await.unwrap();
+    let accounts = accounts().await.unwrap();
+    assert!(accounts.len() == 1 && accounts[0].metadata.uid != first);
 }

@@ -11,6 +11,7 @@ use maas_client::{Client, MachineFilter, NodeStatus};
 use sdk_transport::ErrorKind;
 use serde_json::Value;
 use tempfile::TempDir;
+use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind, Testbed};
 
 use crate::common::told;
@@ -344,12 +345,9 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
     file.document.pools[0].max_parallel = 3;
     driver.apply(&file).await.unwrap();
     let (region, clock) = (testbed.region(), testbed.clock());
-    let before: BTreeMap<String, String> = region
-        .machines()
-        .into_iter()
-        .map(|it| (it.hostname, it.agent_name))
-        .collect();
-    let is_other = |name: &String| before[name].is_empty();
+    let before = region.machines().into_iter();
+    let before: BTreeMap<String, _> = before.map(|it| (it.hostname.clone(), it)).collect();
+    let is_other = |name: &String| before[name].agent_name.is_empty();
     let mut number = 0_u32;
     let mut broken = 0;
     for day in 0..days {
@@ -364,6 +362,9 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
             if is_lost {
                 region.fail_test(victim, "memtester", "bit 3 is stuck\n", None);
             }
+            // MAAS cannot switch every fourth one for some hours.
+            let is_cut_off = number.is_multiple_of(4);
+            region.lose_power_controller(victim, is_cut_off);
             if !sick.lock().unwrap().contains_key(victim) {
                 fall_sick(
                     &testbed,
@@ -378,8 +379,16 @@ async fn whoever_can_be_mended_is_back_and_the_others_are_broken() {
                 () = time => {}
                 () = async { while keeping.next().await.is_some() {} } => {}
             }
+            region.lose_power_controller(victim, false);
             for machine in region.machines() {
                 broken += u32::from(machine.status == "Broken" && !is_other(&machine.hostname));
+                // Whatever ran and has always answered goes on running, within the pools and outside.
+                let then = &before[&machine.hostname];
+                if then.status == "Deployed" && !sick.lock().unwrap().contains_key(&then.hostname) {
+                    let state =
+                        |it: &MachineSummary| (it.status.clone(), it.agent_name.clone(), it.starts);
+                    assert_eq!(state(&machine), state(then), "{}", then.hostname);
+                }
             }
         }
     }
