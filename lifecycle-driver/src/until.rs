@@ -101,9 +101,21 @@ pub(crate) async fn repeat<T, F: Future<Output = Result<T, Error>>>(
     options: &WatchOptions,
     report: Option<&Reporter>,
     is_passing: fn(&Result<T, Error>) -> bool,
+    request: impl FnMut() -> F,
+) -> Result<T, Error> {
+    repeat_for(MOST_FAILURES, clock, options, report, is_passing, request).await
+}
+
+/// The same for so many pauses.
+pub(crate) async fn repeat_for<T, F: Future<Output = Result<T, Error>>>(
+    pauses: u32,
+    clock: &Clock,
+    options: &WatchOptions,
+    report: Option<&Reporter>,
+    is_passing: fn(&Result<T, Error>) -> bool,
     mut request: impl FnMut() -> F,
 ) -> Result<T, Error> {
-    for _ in 0..MOST_FAILURES {
+    for _ in 0..pauses {
         let outcome = request().await;
         if !is_passing(&outcome) {
             return outcome;

@@ -16,7 +16,10 @@ use super::object::Object;
 use crate::agreement::Permit;
 use crate::operation::Reporter;
 use crate::tolerated::if_found;
-use crate::until::repeat;
+use crate::until::repeat_for;
+
+/// A controller that restarts, or moves to another node, is waited for so many pauses.
+const WEBHOOK_PAUSES: u32 = 30;
 
 /// Under this name the API server remembers which fields are this program's.
 pub(super) const MANAGER: &str = "palette-maas";
@@ -97,7 +100,7 @@ impl ClusterApiDriver {
     ) -> Result<Object, Error> {
         let away = |outcome: &Result<Object, Error>| outcome.as_ref().is_err_and(is_webhook_away);
         let put = || self.put(object, permit);
-        repeat(&self.clock, &self.watch, report, away, put).await
+        repeat_for(WEBHOOK_PAUSES, &self.clock, &self.watch, report, away, put).await
     }
 
     /// Has a machine go before the others when there are to be fewer.

@@ -409,6 +409,13 @@ async fn servers_out_of_service(management: &Management) {
     let error = service.finish().await.unwrap_err().to_string();
     let expected = format!("tended has replaced {first} while it was out of service");
     assert!(error.contains(&expected), "{error}");
+    // No server leaves service before the one in its place is there.
+    for _ in 0..120 {
+        if workers.preview_service(&restart).await.unwrap().feasible() {
+            break;
+        }
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
 
     // A server that has failed goes with its cluster.
     let restarted = workers.service(&restart).await.unwrap();
