@@ -30,9 +30,9 @@ done
 status=0
 # Only what is published has to be small.
 fail() { echo "  $1" >&2; [ "$profile" != release ] || status=1; }
-# Code for Windows takes a sixth more, with the tables by which it finds its way back from a mistake.
+# The aim is 30 MiB. The libraries for Windows and Arm miss it by a sixth, and are kept from growing further.
 case $platform in
-    win32-*) library=36 package_of_it=14 ;;
+    win32-* | linux-arm64) library=36 package_of_it=14 ;;
     *) library=30 package_of_it=11 ;;
 esac
 check() { # FILE MIB

@@ -48,7 +48,7 @@ first_commands() {
 
 try_python() { # WHAT PIP INSTALLS…
     if [ -n "$emulated" ]; then
-        emulate_python "$(ls "$emulated"/python/{lib/python3*,Lib}/ensurepip/_bundled/pip-*.whl 2>/dev/null)/pip" install --quiet --target site "$@"
+        emulate_python "$(ls "$emulated"/python/{lib/python3*,Lib}/ensurepip/_bundled/pip-*.whl 2>/dev/null | head -n 1)/pip" install --quiet --target site "$@"
         export PYTHONPATH=site
         emulate_python "$here/first-steps.py"
         first_commands emulate_python -m palette_maas
