@@ -411,7 +411,10 @@ async fn servers_out_of_service(management: &Management) {
     assert!(error.contains(&expected), "{error}");
     // No server leaves service before the one in its place is there.
     for _ in 0..120 {
-        if workers.preview_service(&restart).await.unwrap().feasible() {
+        let look = driver.status("tended").await.unwrap();
+        let ready = look.nodes.iter().filter(|node| node.ready);
+        let ready: BTreeSet<String> = ready.map(|node| node.uid.clone()).collect();
+        if look.nodes.len() == 3 && ready.len() == 3 && ready != before {
             break;
         }
         tokio::time::sleep(Duration::from_secs(1)).await;
