@@ -50,15 +50,14 @@ async fn a_colleague_keeps_the_servers_that_came_meanwhile() {
 async fn no_turn_begins_in_pools_that_were_made_anew() {
     let (testbed, driver, _) = region().await;
     driver.apply(&pools(2, "a: 1")).await.unwrap();
-    let agreement = agreement_for(&driver, &pools(2, "a: 2")).await;
+    // Its turns begin with a new machine.
+    let mut newer = pools(2, "a: 2");
+    newer.document.pools[0].rolling_update = lifecycle_core::Strategy::ExpandFirst;
+    let agreement = agreement_for(&driver, &newer).await;
     driver.delete("lab").await.unwrap();
     driver.apply(&pools(2, "a: 1")).await.unwrap();
     testbed.history().clear();
-    let error = driver
-        .agreed(&agreement)
-        .apply(&pools(2, "a: 2"))
-        .await
-        .unwrap_err();
+    let error = driver.agreed(&agreement).apply(&newer).await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert!(error.message().contains("nothing was changed"), "{error}");
     let sent = crate::common::changing(&testbed);
