@@ -300,33 +300,25 @@ fn split_op(path: &str) -> (String, Option<String>) {
 
 /// The template that a path fits, and what its placeholders stand for.
 fn find(path: &str) -> Option<(&'static str, Vec<String>)> {
-    let mut best: Option<(&'static str, Vec<String>)> = None;
-    for endpoint in ROUTES.iter() {
-        if best
-            .as_ref()
-            .is_some_and(|(template, _)| *template == endpoint.path)
-        {
-            continue;
-        }
-        if let Some(arguments) = fit(&endpoint.path, path) {
-            // A template without placeholders is the better fit: `scripts/` is not a script without a name.
-            if best
-                .as_ref()
-                .is_none_or(|(_, found)| arguments.len() < found.len())
-            {
-                best = Some((&endpoint.path, arguments));
-            }
-        }
-    }
-    best
+    /// Each with what stands before its first placeholder: most are ruled out by that, before anything is taken apart.
+    static TEMPLATES: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+        let mut templates: Vec<&str> = ROUTES.iter().map(|route| &*route.path).collect();
+        templates.dedup();
+        let beginning = |template: &'static str| template.split('{').next().unwrap_or_default();
+        templates
+            .into_iter()
+            .map(|it| (beginning(it), it))
+            .collect()
+    });
+    let near = TEMPLATES
+        .iter()
+        .filter(|(beginning, _)| path.starts_with(beginning));
+    let fitting = near.filter_map(|(_, template)| Some((*template, fit(template, path)?)));
+    // A template without placeholders is the better fit: `scripts/` is not a script without a name.
+    fitting.min_by_key(|(_, arguments)| arguments.len())
 }
 
 fn fit(template: &str, path: &str) -> Option<Vec<String>> {
-    // Most are refused here, before anything is taken apart.
-    let literal = template.find('{').unwrap_or(template.len());
-    if !path.as_bytes().starts_with(&template.as_bytes()[..literal]) {
-        return None;
-    }
     // CIDRs and file names contain slashes.
     for greedy in ["/MAAS/api/2.0/subnets/", "/MAAS/api/2.0/files/"] {
         if template

@@ -62,6 +62,8 @@ pub(crate) struct Operation {
     pub(crate) method: &'static str,
     /// The path with its parameters in braces.
     pub(crate) template: String,
+    /// What stands before the first of them: most operations are ruled out by it, before anything is taken apart.
+    beginning: String,
     path_parameters: Vec<Parameter>,
     query: Vec<Parameter>,
     body: Option<Value>,
@@ -149,6 +151,9 @@ impl Spec {
         let mut best: Option<(Vec<bool>, &Operation, BTreeMap<String, String>)> = None;
         let mut others = Vec::new();
         for operation in &self.operations {
+            if !path.starts_with(&*operation.beginning) {
+                continue;
+            }
             let Some((literal, parameters)) = fits(&operation.template, path) else {
                 continue;
             };
@@ -239,11 +244,6 @@ fn texts(wrong: Vec<Violation>) -> Vec<String> {
 
 /// Whether a path fits a template: for each segment if it was compared letter by letter, and the parameters.
 pub(crate) fn fits(template: &str, path: &str) -> Option<(Vec<bool>, BTreeMap<String, String>)> {
-    // Most are refused here, before anything is taken apart.
-    let literal = template.find('{').unwrap_or(template.len());
-    if !path.as_bytes().starts_with(&template.as_bytes()[..literal]) {
-        return None;
-    }
     let (mut template, mut path) = (template.split('/'), path.split('/'));
     let (mut literal, mut parameters) = (Vec::new(), BTreeMap::new());
     loop {
@@ -308,6 +308,7 @@ impl Operation {
                 .to_owned(),
             method,
             template: template.to_owned(),
+            beginning: template.split('{').next().unwrap_or_default().to_owned(),
             path_parameters: of("path"),
             query: of("query"),
             takes_form: parameters
