@@ -6,6 +6,10 @@ SHELL := /bin/bash
 # Clippy is the compiler with more lints: what it builds is linted and can be run, so that `make test` compiles everything once.
 lint rust-quick rust-long python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
 lint rust-quick rust-long python node docs: export CLIPPY_ARGS = -Dwarnings
+# With large pages of memory the compiler takes a tenth less time.
+ifneq ($(wildcard /sys/kernel/mm/transparent_hugepage),)
+export MALLOC_CONF ?= thp:always,metadata_thp:always
+endif
 
 help: ## This list.
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t12
@@ -14,7 +18,7 @@ demo: ## Plan, create, roll and delete a cluster on simulated servers. Needs onl
 	@CARGO_INCREMENTAL=0 cargo run --quiet --locked -p examples --bin cluster-lifecycle
 
 test: lint ## Everything that CI runs, the languages side by side.
-	@$(MAKE) --no-print-directory -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust python node docs
+	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust python node docs
 
 generate: ## Writes everything that is generated: schemas, types, tables, expected decisions.
 	@cargo run --quiet --locked -p generate
