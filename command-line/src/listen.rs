@@ -30,6 +30,9 @@ const STANDSTILL: Duration = Duration::from_secs(900);
 /// Machines are counted again after so long, although nothing has happened: somebody else may have changed them.
 const REST: Duration = Duration::from_secs(600);
 
+/// The code of a failure that has none of its own.
+const MACHINE_FAILED: &str = "MACHINE_FAILED";
+
 /// Shows machines as they are now.
 type Looking = dyn Fn() -> BoxFuture<'static, Result<Look, Error>> + Send + Sync;
 
@@ -80,6 +83,10 @@ impl Metrics {
             counted: Mutex::default(),
             ended: Mutex::new((Instant::now(), Instant::now())),
         };
+        // Prometheus takes the first value of a counter for no increase.
+        drop(new.failures.get_or_create(&Failure {
+            code: MACHINE_FAILED.to_owned(),
+        }));
         new.registered()
     }
 
@@ -135,7 +142,7 @@ impl Metrics {
             EventKind::Warning { problem } => self.failed(problem.code.as_str()),
             EventKind::Machine {
                 reason: Some(_), ..
-            } => self.failed("MACHINE_FAILED"),
+            } => self.failed(MACHINE_FAILED),
             _ => {}
         }
     }

@@ -71,6 +71,8 @@ async fn a_watch_serves_metrics_without_the_name_of_a_server() {
         metrics.contains("palette_maas_calls_total{operation=\"machine.deploy\",outcome=\"ok\"} 2"),
         "{metrics}"
     );
+    let none_failed = "palette_maas_failures_total{code=\"MACHINE_FAILED\"} 0";
+    assert!(metrics.contains(none_failed), "{metrics}");
     assert!(
         !metrics.contains("node0") && metrics.trim_end().ends_with("# EOF"),
         "{metrics}"
