@@ -27,7 +27,7 @@ pub(crate) fn named(name: &str) -> Result<(String, Option<AnyDocument>), Error> 
 
 /// Whether this is the name of something, and no file.
 pub(crate) fn is_name(name: &str) -> bool {
-    name != "-" && !name.contains(['.', '/'])
+    name != "-" && !name.contains(|letter| letter == '.' || std::path::is_separator(letter))
 }
 
 /// The text of a file, and how that is called; `-` is standard input.

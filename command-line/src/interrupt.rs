@@ -54,7 +54,19 @@ fn hears_hangup() -> bool {
     ignored.is_some_and(|mask| mask & 1 == 0)
 }
 
-#[cfg(not(unix))]
+/// Programs cancel another one with Ctrl-Break, since they cannot aim a Ctrl-C.
+#[cfg(windows)]
 async fn asked_to_stop() {
-    let _ = tokio::signal::ctrl_c().await;
+    use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close};
+
+    let (Ok(mut pressed), Ok(mut cancelled), Ok(mut closed)) =
+        (ctrl_c(), ctrl_break(), ctrl_close())
+    else {
+        return std::future::pending().await;
+    };
+    tokio::select! {
+        _ = pressed.recv() => {}
+        _ = cancelled.recv() => {}
+        _ = closed.recv() => {}
+    }
 }

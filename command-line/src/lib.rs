@@ -13,6 +13,7 @@ mod answer;
 mod answers;
 mod apply;
 mod arguments;
+mod background;
 mod calls;
 mod clusters;
 mod columns;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use clap::Args;
 use lifecycle_core::MachineSet;
@@ -21,6 +21,7 @@ use crate::progress::follow_into;
 use crate::report::Report;
 use crate::scale::pool_and_size;
 use crate::session::{Session, Stop};
+use crate::shell;
 use crate::watch::{Line, watch_lines};
 
 /// Commands for single machines of pools.
@@ -50,14 +51,8 @@ pub(crate) fn hooked(driver: AnyDriver, hooks: &Hooks) -> AnyDriver {
 
 /// Runs a command in a shell, which finds the machine in its environment.
 pub(crate) async fn run_for(command: String, machine: NodeSeen) -> Result<(), Error> {
-    let (shell, option) = if cfg!(windows) {
-        ("cmd", "/C")
-    } else {
-        ("sh", "-c")
-    };
-    let mut process = Command::new(shell);
+    let mut process = shell::running(&command);
     process
-        .args([option, &command])
         .env("MACHINE_NAME", machine.name)
         .env("MACHINE_ADDRESSES", machine.addresses.join(" "))
         .env("MACHINE_POOL", machine.pool)

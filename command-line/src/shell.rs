@@ -1,6 +1,7 @@
-//! Lines that set variables in the shell which reads them.
+//! The words of shells: lines that set variables, and what runs a command.
 
 use std::ffi::OsString;
+use std::process::Command;
 
 use clap::ValueEnum;
 
@@ -31,14 +32,6 @@ impl Shell {
         let named = words.iter().skip_while(|word| *word != "--shell").nth(1);
         let named = named.and_then(|name| Self::from_str(name.to_str()?, true).ok());
         named.unwrap_or_else(Self::usual)
-    }
-
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Sh => "sh",
-            Self::Powershell => "powershell",
-            Self::Cmd => "cmd",
-        }
     }
 
     pub(crate) fn set(self, name: &str, value: &str) -> String {
@@ -76,6 +69,24 @@ impl Shell {
             Self::Cmd => "rem",
         }
     }
+}
+
+/// What runs a user's command in the shell that every machine of this kind has.
+#[cfg(unix)]
+pub(crate) fn running(command: &str) -> Command {
+    let mut shell = Command::new("sh");
+    shell.args(["-c", command]);
+    shell
+}
+
+/// `cmd` knows no `\"`: with `/S` it takes all between the first and the last quote as it is.
+#[cfg(windows)]
+pub(crate) fn running(command: &str) -> Command {
+    use std::os::windows::process::CommandExt;
+
+    let mut shell = Command::new("cmd");
+    shell.raw_arg(format!("/D /S /C \"{command}\""));
+    shell
 }
 
 #[cfg(test)]

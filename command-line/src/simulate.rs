@@ -1,17 +1,18 @@
 //! Simulated servers for a shell.
 
-use std::ffi::{OsStr, OsString};
-use std::io::{BufRead, BufReader, Read};
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::time::Duration;
 
 use clap::Args;
 use clap::error::ContextKind;
 use sdk_transport::Error;
+use serde_json::json;
 use testbed::maas::SavedRegion;
 use testbed::{Testbed, TestbedError};
 use url::{Host, Url};
 
+use crate::background::Starting;
 use crate::output::Output;
 use crate::servers::{Servers, VARIABLES, environment};
 use crate::session::{Session, Stop};
@@ -51,7 +52,16 @@ pub(crate) struct SimulateArguments {
     /// Stop the servers that MAAS_URL or PALETTE_URL names
     #[arg(long)]
     pub(crate) stop: bool,
+    /// Where servers in the background write their `Answer`
+    #[arg(long, hide = true)]
+    answer: Option<PathBuf>,
 }
+
+/// The names and values that lead to servers.
+type Variables = Vec<(String, String)>;
+
+/// Where servers in the background are, or why they do not start.
+type Answer = Result<Variables, String>;
 
 /// Writes the first line, after which a shell knows no servers: whatever ends the start, `eval` never leaves it with those that it had before.
 pub(crate) fn forget_servers(output: &Output, shell: Shell) -> Result<(), Stop> {
@@ -73,6 +83,26 @@ pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Resu
     if arguments.background {
         return begin(session, &arguments).await;
     }
+    let started = start(&arguments).await;
+    if let Some(file) = &arguments.answer {
+        let answer: Answer = match &started {
+            Ok((_, variables)) => Ok(variables.clone()),
+            Err(error) => Err(error.to_string()),
+        };
+        let written = std::fs::write(file, json!(answer).to_string());
+        written.map_err(|error| Error::invalid_input(format!("nobody waits: {error}")))?;
+    }
+    let (testbed, variables) = started?;
+    let end = "Ctrl-C or `palette-maas simulate --stop` ends the servers";
+    session
+        .output
+        .text(&lines(arguments.shell, &variables, end))?;
+    testbed.asked_to_stop().await;
+    testbed.stop().await;
+    Ok(())
+}
+
+async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Error> {
     let mut builder = Testbed::builder()
         .port(arguments.port)
         .speed(arguments.speed)
@@ -85,18 +115,18 @@ pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Resu
     if let Some(file) = &arguments.like {
         builder = builder.like_saved(region(file)?);
     }
-    let failed = |error: testbed::TestbedError| Error::invalid_input(error.to_string());
+    let failed = |error: TestbedError| Error::invalid_input(error.to_string());
     let testbed = builder.start().await.map_err(failed)?;
-    let mut lines = String::new();
-    for (name, value) in testbed.environment().map_err(failed)? {
-        lines.push_str(&(arguments.shell.set(name, &value) + "\n"));
-    }
-    lines.push_str(arguments.shell.comment());
-    lines.push_str(" Ctrl-C or `palette-maas simulate --stop` ends the servers");
-    session.output.text(&lines)?;
-    testbed.asked_to_stop().await;
-    testbed.stop().await;
-    Ok(())
+    let variables = testbed.environment().map_err(failed)?.into_iter();
+    let variables = variables.map(|(name, value)| (name.to_owned(), value));
+    Ok((testbed, variables.collect()))
+}
+
+/// What a shell reads, and a comment.
+fn lines(shell: Shell, variables: &Variables, comment: &str) -> String {
+    let set = |(name, value): &(String, String)| shell.set(name, value) + "\n";
+    let lines: String = variables.iter().map(set).collect();
+    format!("{lines}{} {comment}", shell.comment())
 }
 
 /// What `twin save` has written.
@@ -114,89 +144,42 @@ fn region(file: &Path) -> Result<SavedRegion, Error> {
     })
 }
 
-#[cfg(windows)]
-const CREATE_NEW_PROCESS_GROUP: u32 = 0x200;
-
 /// Starts this program again, and leaves it running once it has said where its servers are.
 async fn begin(session: &Session, arguments: &SimulateArguments) -> Result<(), Stop> {
     let Some((program, first)) = session.program.split_first() else {
         return Err(Error::invalid_input("nobody knows how this program starts").into());
     };
-    let mut command = Command::new(program);
-    command
-        .args(first)
-        .arg("simulate")
-        .args(["--speed", &arguments.speed.to_string()])
-        .args(["--port", &arguments.port.to_string()])
-        .args(["--seed", &arguments.seed.to_string()])
-        .args(["--machines", &arguments.machines.to_string()])
-        .args(["--shell", arguments.shell.name()])
-        .args(arguments.tls.then_some("--tls"))
-        .args(
-            arguments
-                .like
-                .iter()
-                .flat_map(|file| [OsStr::new("--like"), file.as_os_str()]),
-        )
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped());
-    // A Ctrl-C in this terminal is not for it.
-    #[cfg(unix)]
-    std::os::unix::process::CommandExt::process_group(&mut command, 0);
-    #[cfg(windows)]
-    std::os::windows::process::CommandExt::creation_flags(&mut command, CREATE_NEW_PROCESS_GROUP);
     let failed = |why: String| Error::invalid_input(format!("the servers do not start: {why}"));
-    let mut child = command.spawn().map_err(|error| failed(error.to_string()))?;
-    let (out, err) = (child.stdout.take(), child.stderr.take());
-    let mut starting = Starting(Some(child));
-    let end = arguments.shell.comment();
-    let said = tokio::task::spawn_blocking(move || said(out, err, end)).await;
-    match said.unwrap_or_else(|error| Err(error.to_string())) {
-        Ok(lines) => {
-            starting.0 = None;
-            session.output.text(&lines)
+    let folder = tempfile::tempdir().map_err(|error| failed(error.to_string()))?;
+    let file = folder.path().join("answer.json");
+    let numbers = [
+        format!("--speed={}", arguments.speed),
+        format!("--port={}", arguments.port),
+        format!("--seed={}", arguments.seed),
+        format!("--machines={}", arguments.machines),
+    ];
+    let mut words = first.to_vec();
+    words.extend(["simulate".into(), "--answer".into(), file.clone().into()]);
+    words.extend(numbers.map(OsString::from));
+    words.extend(arguments.tls.then(|| "--tls".into()));
+    if let Some(like) = &arguments.like {
+        words.extend(["--like".into(), like.into()]);
+    }
+    let mut servers = Starting::new(program, &words).map_err(|error| failed(error.to_string()))?;
+    let answer: Answer = loop {
+        let has_ended = servers.has_ended();
+        match std::fs::read(&file).map(|text| serde_json::from_slice(&text)) {
+            Ok(Ok(answer)) => break answer,
+            _ if has_ended => break Err("they were stopped".to_owned()),
+            _ => tokio::time::sleep(Duration::from_millis(5)).await,
         }
-        Err(why) => Err(failed(why).into()),
-    }
-}
-
-/// Servers that are being started: whoever stops that, stops them.
-struct Starting(Option<Child>);
-
-impl Drop for Starting {
-    fn drop(&mut self) {
-        if let Some(child) = &mut self.0 {
-            drop(child.kill().and_then(|()| child.wait()));
-        }
-    }
-}
-
-/// The lines that name the servers once they run, up to one that begins with `end`; else why they do not.
-fn said(out: Option<impl Read>, err: Option<impl Read>, end: &str) -> Result<String, String> {
-    let mut lines = String::new();
-    // The first one was written here already.
-    let said = out.into_iter().flat_map(|out| BufReader::new(out).lines());
-    for line in said.skip(1) {
-        let line = line.map_err(|error| error.to_string())?;
-        if line.starts_with(end) {
-            return Ok(lines + end + " `palette-maas simulate --stop` ends the servers");
-        }
-        lines.push_str(&line);
-        lines.push('\n');
-    }
-    let mut why = String::new();
-    if let Some(mut err) = err {
-        let read = err.read_to_string(&mut why);
-        read.map_err(|error| error.to_string())?;
-    }
-    let why = why.trim().trim_start_matches("palette-maas: ");
-    Err(if why.is_empty() {
-        "they were stopped"
-    } else {
-        why
-    }
-    .to_owned())
+    };
+    let variables = answer.map_err(failed)?;
+    servers.leave();
+    let end = "`palette-maas simulate --stop` ends the servers";
+    session
+        .output
+        .text(&lines(arguments.shell, &variables, end))
 }
 
 async fn stop() -> Result<(), Stop> {

@@ -15,6 +15,7 @@ case $platform in
         ;;
     win32-x64)
         need wine 'sudo apt-get install wine'
+        need script 'sudo apt-get install bsdutils'
         export WINEPREFIX=$emulated/wine WINEDEBUG=-all
         emulate() { wine "$@"; }
         system=$WINEPREFIX/drive_c/windows/system32
