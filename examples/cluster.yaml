@@ -119,3 +119,35 @@ features:
     ttl_hours: 720
     namespaces: [default, kube-system]
     include_all_disks: true
+
+# Fields that are needed less often, by the part that has them:
+#
+# cluster_profile
+#   uid                        In place of name and version.
+#   variables                  Values of the profile's variables, by their names.
+#   tag                        Of one of the packs: its version, if not as in the profile.
+# network
+#   vip                        An address for the API server, in the machine subnet. Only the check of addresses reads it.
+#   node_mask                  The prefix length of one node's part of the pods' range: 24, for IPv6 64.
+#   routable_pods              Whether pods of several clusters share one routed network, so that their ranges must differ.
+# machines, of any pool
+#   arch                       amd64 or arm64. Palette does not choose machines by it: use a tag or a resource pool.
+#   spread_by                  How the tags of MAAS begin that name a finer place than a zone, such as "rack-". Only the engine reads it.
+# any pool
+#   taints                     Of its nodes, each with key, value and effect.
+#   max_unhealthy              No node is replaced for its health while more than so many, or this share, are unhealthy. Not through Palette.
+#   drain_deadline_s           How long draining a node may take. Not through Palette.
+#   on_drain_deadline          What happens then: wait, or force to go on whatever disruption budgets say. Not through Palette.
+#   erase                      How MAAS erases the disks of a machine that goes: none, quick or secure. Only the engine reads it.
+# the control plane
+#   allow_large_control_plane  Lets Palette run 7 nodes.
+# a pool of workers
+#   rolling_update             Also your own numbers: {custom: {max_surge: 2, max_unavailable: 1}}.
+#   max_parallel               How many nodes are replaced at a time. Palette goes by the rolling update alone.
+#   node_repave_interval_s     The least time between two replaced nodes.
+#   skip_update                Outdated nodes stay as they are, until this is false again.
+# machine_management
+#   patch_on_boot              Patch once, when a node first boots.
+# backup_policy
+#   prefix                     What the names of backups begin with.
+#   include_cluster_resources  Objects outside of namespaces: always, never, or auto for those that belong to what is backed up.

@@ -24,6 +24,7 @@ pools:
       resource_pool: pool-a
       availability_zones: [default, zone-a, zone-b]
       min_cpu: 2
+      # Further conditions: min_memory_mib, min_disk_gb, tags, and arch as MAAS writes it (amd64/generic).
     # With both, `palette-maas pools scale lab 5` gives the pool another size without this document.
     # min_size: 1
     # max_size: 5
@@ -36,6 +37,7 @@ pools:
       #cloud-config
       packages: [lvm2]
     # Contract First gives a machine back before it takes another one. Expand First, the default, needs a spare machine.
+    # Your own numbers: {custom: {max_surge: 2, max_unavailable: 1}}.
     rolling_update: contract_first
     # What a machine has to pass before it is installed, by the names or tags of MAAS's testing scripts. One that fails is marked as broken, and
     # another one is taken. Needs an administrator's key.

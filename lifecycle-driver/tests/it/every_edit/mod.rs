@@ -15,6 +15,7 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::spec::{CLUSTER_FIELDS, POOLS_FIELDS};
 
+use crate::common::EXAMPLE;
 use crate::simulated_time::{check_failures, side_by_side};
 use edit::Edit;
 
@@ -33,6 +34,21 @@ fn every_field_has_an_edit() {
     let pools = POOLS_FIELDS.iter().map(|(field, _)| *field);
     check_edits(cluster, &cluster_edits::all());
     check_edits(pools, &pools_edits::all());
+}
+
+#[test]
+fn every_field_is_explained_in_its_example() {
+    let cluster = CLUSTER_FIELDS.iter().map(|field| (field.path, EXAMPLE));
+    let example = include_str!("../../../../examples/pools.yaml");
+    let pools = POOLS_FIELDS.iter().map(|(field, _)| (*field, example));
+    let is_explained = |(field, example): &(&str, &str)| {
+        let name = field.rsplit('/').next().unwrap();
+        let mut words = example.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+        words.any(|word| word == name)
+    };
+    let missing = cluster.chain(pools).filter(|it| !is_explained(it));
+    let missing: Vec<&str> = missing.map(|(field, _)| field).collect();
+    assert!(missing.is_empty(), "examples/ lacks {missing:?}");
 }
 
 fn check_edits(fields: impl Iterator<Item = &'static str>, edits: &[Edit]) {
