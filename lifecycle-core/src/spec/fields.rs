@@ -1,6 +1,6 @@
 //! The table of all fields of documents: what an update makes of an edit, and whose nodes another meaning replaces.
 //!
-//! Everything that has to know either reads it here: revisions, [`rebuilds`](super::rebuilds), previews, the names of Cluster API's templates and the
+//! Everything that has to know either of a cluster reads it here: revisions, [`rebuilds`](super::rebuilds), previews, the names of Cluster API's templates and the
 //! changes that the driver sends. A test holds the rows against the schemas.
 
 use crate::ManagedBy;

@@ -383,10 +383,12 @@ impl MachinePool {
 
     /// The same for another spelling of image and text.
     fn revision_of(&self, image: &str, text: Option<&String>) -> Rev {
-        match self.in_memory {
-            true => revision(&(image, text, "in_memory")),
-            false => revision(&(image, text)),
+        let mut parts = vec![Some(image), text.map(String::as_str)];
+        // Every further field counts only where it is set: otherwise all machines in use would be outdated.
+        if self.in_memory {
+            parts.push(Some("in_memory"));
         }
+        revision(&parts)
     }
 
     /// The image as MAAS takes it: its system can be left out.

@@ -55,12 +55,10 @@ const OF_KUBEADM: &str = "settings of kubeadm";
 
 /// The field of a pool that stands at a place of its objects.
 fn field_at(place: &str) -> Option<&'static str> {
-    if let Some((_, field)) = FIELDS.iter().find(|(start, _)| place.starts_with(start)) {
-        return Some(field);
-    }
     let mut machines = ["/template/", "/spec/template/spec/"].iter();
-    let name = machines.find_map(|machine| place.strip_prefix(machine))?;
-    name_in_document(name.split('/').next()?)
+    let passed_on = machines.find_map(|machine| name_in_document(place.strip_prefix(machine)?));
+    let other = FIELDS.iter().find(|(start, _)| place.starts_with(start));
+    passed_on.or(other.map(|(_, field)| *field))
 }
 
 /// Whether Cluster API makes new machines for another value of a field.

@@ -15,6 +15,7 @@ use super::disk_notes::notes_in;
 use super::driver::PoolDriver;
 use super::marks::{self, ERASE, LEAVING, REVISION};
 use super::seen::{RETURNING, Seen};
+use super::template::deployed_with;
 use crate::Look;
 use crate::document::pools_of;
 
@@ -158,15 +159,10 @@ impl PoolDriver {
 /// A pool by what its machines say; `keeps` is for one whose machines stay the same ones.
 fn described(name: &str, machines: &[&Machine], keeps: Option<Vec<String>>) -> Value {
     let notes = &machines[0].workload_annotations;
-    let mut fields = json!({
-        "name": name,
-        "size": machines.len(),
-        "image": format!("{}/{}", machines[0].osystem, machines[0].distro_series),
-        "erase": notes.get(ERASE).map_or("none", |erase| erase),
-    });
-    if machines[0].ephemeral_deploy {
-        fields["in_memory"] = true.into();
-    }
+    let mut fields = deployed_with(machines[0]);
+    fields["name"] = name.into();
+    fields["size"] = machines.len().into();
+    fields["erase"] = notes.get(ERASE).map_or("none", |erase| erase).into();
     if let Some(pool) = &machines[0].pool {
         fields["machines"] = json!({"resource_pool": pool.name});
     }

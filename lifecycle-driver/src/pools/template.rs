@@ -3,7 +3,8 @@
 use std::ops::Deref;
 
 use lifecycle_core::spec::MachinePool;
-use maas_client::DeployOptions;
+use maas_client::{DeployOptions, Machine};
+use serde_json::{Value, json};
 
 /// A pool of the document, with what machines need that it does not say itself.
 #[derive(Clone)]
@@ -35,4 +36,12 @@ impl Template {
             None => options,
         }
     }
+}
+
+/// The way back from [`Template::deployment`]: the fields of a pool, as far as a machine shows them.
+pub(super) fn deployed_with(machine: &Machine) -> Value {
+    json!({
+        "image": format!("{}/{}", machine.osystem, machine.distro_series),
+        "in_memory": machine.ephemeral_deploy,
+    })
 }

@@ -150,7 +150,22 @@ impl Running {
             &[],
         )?;
         drop(listeners);
-        Ok(())
+        self.described_as_it_is(&document).await
+    }
+
+    /// The document that `describe` gives replaces no machine, once it has the user data that MAAS does not tell.
+    async fn described_as_it_is(&self, document: &Value) -> Result<(), String> {
+        let described = self.driver.describe(document["name"].as_str().unwrap());
+        let described = described.await.map_err(|error| error.to_string())?;
+        let mut described = serde_json::to_value(described).unwrap();
+        for pool in described["pools"].as_array_mut().unwrap() {
+            let mut pools = document["pools"].as_array().unwrap().iter();
+            let first = pools.find(|first| first["name"] == pool["name"]).unwrap();
+            pool["user_data"] = first["user_data"].clone();
+        }
+        let preview = self.driver.preview(&self.file(&described)).await;
+        let preview = preview.map_err(|error| format!("as described: {error}"))?;
+        is("machines that go as described", &*preview.releases, &[])
     }
 
     /// Machines are replaced where the table of fields says so, and otherwise only surplus ones go.
