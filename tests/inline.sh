@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# The compiler as `make test` calls it. Code that is not optimised spends its time calling small functions of the standard library: in libraries LLVM inlines
+# these and does nothing else. That takes a sixth longer to compile; `opt-level = 1` would take four times as long.
+case " $* " in
+    *" -C opt-level="*) exec "$@" ;;
+    *" --crate-type lib "*) ;;
+    *) exec "$@" ;;
+esac
+# Large ones in which tests spend little time.
+case ${CARGO_PKG_NAME:-} in
+    syn | napi* | pyo3* | jsonschema* | *regex* | num-* | zerocopy | axum* | h2) exec "$@" ;;
+esac
+exec "$@" '-Cpasses=cgscc(inline,function(sroa,instsimplify,simplifycfg,memcpyopt))' '-Cllvm-args=-inline-threshold=30 -inlinehint-threshold=100'
