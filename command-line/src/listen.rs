@@ -14,7 +14,8 @@ use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::{Event, EventKind, Look};
-use prometheus_client::encoding::{EncodeLabelSet, text::encode};
+use prometheus_client::encoding::EncodeLabelSet;
+use prometheus_client::encoding::prometheus_text::{CONTENT_TYPE, encode};
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
@@ -29,6 +30,9 @@ const STANDSTILL: Duration = Duration::from_secs(900);
 
 /// Machines are counted again after so long, although nothing has happened: somebody else may have changed them.
 const REST: Duration = Duration::from_secs(600);
+
+/// So long an answer waits for machines to be counted. Prometheus gives up after ten seconds, and wants to hear most when MAAS is slow or away.
+const PATIENCE: Duration = Duration::from_secs(2);
 
 /// The code of a failure that has none of its own.
 const MACHINE_FAILED: &str = "MACHINE_FAILED";
@@ -116,13 +120,17 @@ impl Metrics {
     }
 
     /// Looks at the machines again if something has happened since the last time.
-    async fn refresh(&self) {
+    async fn refresh(self: Arc<Self>) {
         let counted = *self.counted.lock().unwrap_or_else(PoisonError::into_inner);
         let Some(look) = self.look.get() else { return };
         if counted.is_some_and(|at| at.elapsed() < REST) {
             return;
         }
-        let Ok(seen) = look().await else { return };
+        // What happens meanwhile is looked at the next time.
+        self.set_counted(Some(Instant::now()));
+        let Ok(seen) = look().await else {
+            return self.set_counted(None);
+        };
         self.machines.clear();
         for node in seen.nodes {
             let place = Place {
@@ -131,12 +139,15 @@ impl Metrics {
             };
             self.machines.get_or_create(&place).inc();
         }
-        *self.counted.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+    }
+
+    fn set_counted(&self, at: Option<Instant>) {
+        *self.counted.lock().unwrap_or_else(PoisonError::into_inner) = at;
     }
 
     /// Counts what an operation tells.
     pub(crate) fn hear(&self, event: &Event) {
-        *self.counted.lock().unwrap_or_else(PoisonError::into_inner) = None;
+        self.set_counted(None);
         match &event.kind {
             EventKind::LookFailed { code, .. } => self.failed(code),
             EventKind::Warning { problem } => self.failed(problem.code.as_str()),
@@ -178,9 +189,10 @@ impl Metrics {
         }
     }
 
-    async fn answer(&self, path: &str) -> Response<Full<Bytes>> {
+    async fn answer(self: Arc<Self>, path: &str) -> Response<Full<Bytes>> {
         if path == "/metrics" {
-            self.refresh().await;
+            let counting = tokio::spawn(Arc::clone(&self).refresh());
+            drop(tokio::time::timeout(PATIENCE, counting).await);
         }
         let (ended, ended_well) = *self.ended.lock().unwrap_or_else(PoisonError::into_inner);
         let (status, kind, text) = match path {
@@ -199,7 +211,7 @@ impl Metrics {
                     true => StatusCode::OK,
                     false => StatusCode::INTERNAL_SERVER_ERROR,
                 };
-                (status, METRICS, text)
+                (status, CONTENT_TYPE, text)
             }
             _ => (
                 StatusCode::NOT_FOUND,
@@ -216,7 +228,6 @@ impl Metrics {
 }
 
 const PLAIN: &str = "text/plain; charset=utf-8";
-const METRICS: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 /// An address such as `127.0.0.1:9090`; `:9090` means all of this host.
 pub(crate) fn address(text: &str) -> Result<SocketAddr, String> {

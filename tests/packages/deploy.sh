@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Checks what lies in deploy/: systemd reads the unit, and an API server of Kubernetes would take the manifest, also where only pods without
-# any rights are let in.
+# any rights are let in. Prometheus's own tool reads the metrics of the command that both run; COMMAND names one that is built already.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/packages/platform.sh
 . tests/packages/platform.sh
 need systemd-analyze 'sudo apt-get install systemd'
+need promtool 'sudo apt-get install prometheus'
 need micromamba 'https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html'
 
 work=$(mktemp -d)
@@ -25,9 +26,9 @@ if [ ! -x "$kubernetes/bin/kubectl" ]; then
     micromamba create --yes --quiet --prefix "$kubernetes" --channel conda-forge kubernetes-server kubernetes-client etcd
 fi
 PATH=$kubernetes/bin:$PATH
-read -r etcd peers api < <(python3 -c '
+read -r etcd peers api metrics < <(python3 -c '
 import socket
-sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(3)]
+sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(4)]
 print(*(socket.getsockname()[1] for socket in sockets))')
 etcd --data-dir "$work/etcd" --listen-client-urls "http://127.0.0.1:$etcd" --advertise-client-urls "http://127.0.0.1:$etcd" \
     --listen-peer-urls "http://127.0.0.1:$peers" >"$work/etcd.log" 2>&1 &
@@ -47,3 +48,18 @@ done
 kubectl create namespace machines
 kubectl label namespace machines pod-security.kubernetes.io/{enforce,warn}=restricted
 kubectl apply --namespace machines --dry-run=server --validate=strict --warnings-as-errors --filename deploy/kubernetes.yaml
+
+if [ -z "${COMMAND:-}" ]; then
+    cargo build --quiet --locked --package command-line
+    COMMAND=$PWD/target/debug/palette-maas
+fi
+eval "$("$COMMAND" simulate --background --speed 1000)"
+trap '"$COMMAND" simulate --stop || true; finish' EXIT
+"$COMMAND" apply examples/pools.yaml --watch --yes --listen "127.0.0.1:$metrics" 2>"$work/watch.log" &
+servers+=($!)
+for _ in {1..120}; do
+    ! curl --silent "http://127.0.0.1:$metrics/metrics" >"$work/metrics" || ! grep --quiet '^palette_maas_machines' "$work/metrics" || break
+    sleep 1
+done
+grep '^palette_maas_machines' "$work/metrics"
+promtool check metrics <"$work/metrics"

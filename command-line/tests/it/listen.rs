@@ -4,11 +4,12 @@ use std::{
     io::{Read, Write},
     net::{TcpListener, TcpStream},
     process::Stdio,
-    time::Duration,
+    time::{Duration, Instant},
 };
 
 use serde_json::Value;
-use testbed::Testbed;
+use tempfile::TempDir;
+use testbed::{Fault, FaultKind, Testbed};
 
 use super::{at, run};
 
@@ -25,22 +26,57 @@ fn get(port: u16, path: &str) -> Option<String> {
     Some(answer)
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn a_watch_serves_metrics_without_the_name_of_a_server() {
-    let testbed = Testbed::builder()
-        .speed(2000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+/// Servers, a folder with `pools.yaml`, and a free port.
+async fn bench() -> (Testbed, TempDir, u16) {
+    let testbed = Testbed::builder().speed(2000.0).healthy(true);
     let folder = tempfile::tempdir().unwrap();
     let document =
         "{name: lab, pools: [{name: storage, size: 2, image: ubuntu/jammy, machines: {}}]}";
     std::fs::write(folder.path().join("pools.yaml"), document).unwrap();
-    let port = {
-        let free = TcpListener::bind("127.0.0.1:0").unwrap();
-        free.local_addr().unwrap().port()
-    };
+    let testbed = testbed.start().await.unwrap();
+    let free = TcpListener::bind("127.0.0.1:0").unwrap();
+    (testbed, folder, free.local_addr().unwrap().port())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn metrics_are_served_while_maas_does_not_answer() {
+    let (testbed, folder, port) = bench().await;
+    let address = format!("127.0.0.1:{port}");
+    let watch = [
+        "apply",
+        "pools.yaml",
+        "--watch",
+        "--yes",
+        "--listen",
+        &address,
+    ];
+    let mut watching = at(&testbed, folder.path(), &watch);
+    let mut watching = watching
+        .stderr(Stdio::null())
+        .stdout(Stdio::null())
+        .spawn()
+        .unwrap();
+    for _ in 0..600 {
+        let requests = testbed.history().requests();
+        if requests.iter().any(|it| it.query.contains("op=deploy")) {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    let silent = Fault::new("GET", "/MAAS/*", FaultKind::Delay { ms: 60_000 });
+    testbed.faults().order(silent.times(100));
+    let asked = Instant::now();
+    let metrics = get(port, "/metrics").unwrap_or_default();
+    let took = asked.elapsed();
+    watching.kill().unwrap();
+    watching.wait().unwrap();
+    assert!(metrics.contains("last_good_answer_age"), "{metrics}");
+    assert!(took < Duration::from_secs(20), "{took:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_watch_serves_metrics_without_the_name_of_a_server() {
+    let (testbed, folder, port) = bench().await;
     let address = format!("127.0.0.1:{port}");
     let watch = [
         "apply",
@@ -74,7 +110,7 @@ async fn a_watch_serves_metrics_without_the_name_of_a_server() {
     let none_failed = "palette_maas_failures_total{code=\"MACHINE_FAILED\"} 0";
     assert!(metrics.contains(none_failed), "{metrics}");
     assert!(
-        !metrics.contains("node0") && metrics.trim_end().ends_with("# EOF"),
+        !metrics.contains("node0") && metrics.contains("# TYPE palette_maas_calls_total counter"),
         "{metrics}"
     );
     assert!(get(port, "/healthz").unwrap().starts_with("HTTP/1.1 200"));
