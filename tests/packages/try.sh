@@ -56,7 +56,9 @@ on_windows() {
     # Ctrl-C needs a console, which wine makes of a terminal.
     local status=0 words
     words=$(printf '%q ' "$emulated/python/python.exe" "$here/windows.py" "$@")
-    SHELL=$BASH script --quiet --return --command "set -o pipefail; wine $words 2>&1 | cat >output" /dev/null </dev/null >/dev/null || status=$?
+    # What a failure leaves running in this wine would keep the pipe open.
+    SHELL=$BASH script --quiet --return --command "set -o pipefail; { wine $words || { wine wineboot --kill; false; }; } 2>&1 | cat >output" \
+        /dev/null </dev/null >/dev/null || status=$?
     cat output
     return $status
 }

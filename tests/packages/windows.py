@@ -3,6 +3,7 @@
 import ctypes
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -41,8 +42,8 @@ def cmd_reads_the_variables() -> dict[str, str]:
 
 def powershell_is_not_kept_waiting() -> None:
     said = run("simulate", "--background")
-    url = said.rpartition("$env:MAAS_URL = '")[2].partition("'")[0]
-    run("simulate", "--stop", env={**os.environ, "MAAS_URL": url, "PALETTE_URL": url})
+    variables = dict(re.findall(r"\$env:(\w+) = '([^']*)'", said))
+    run("simulate", "--stop", env={**os.environ, **variables})
     assert "regoin.json" in run("simulate", "--background", "--like", home / "regoin.json", code=1)
 
 
