@@ -214,6 +214,22 @@ fn back_ends_of_the_driver_know_nothing_of_each_other() {
 }
 
 #[test]
+fn no_test_lies_where_cargo_looks_for_none() {
+    for package in metadata().workspace_packages() {
+        let folder = package.manifest_path.with_file_name("src");
+        let mut targets = package.targets.iter();
+        if targets.any(|it| it.test && it.src_path.starts_with(&folder)) {
+            continue;
+        }
+        for file in sources(folder.as_std_path()) {
+            let text = fs::read_to_string(&file).unwrap();
+            let name = file.display();
+            assert!(!text.contains("#[cfg(test)]"), "{name}: `test = false`");
+        }
+    }
+}
+
+#[test]
 fn the_engine_has_no_io() {
     let metadata = metadata();
     let core = metadata

@@ -168,23 +168,3 @@ pub fn is_synchronised(key: &str) -> bool {
         || is_within("node-restriction.kubernetes.io")
         || is_within("node.cluster.x-k8s.io")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// If this test fails, nodes are replaced for revisions that an earlier release has stored.
-    #[test]
-    fn stored_meanings_stay_as_they_are() {
-        for (text, meaning) in [
-            ("a:\nb: ~\nc: null\n", "{\"a\":~,\"b\":~,\"c\":null}"),
-            ("- \n- &x\n- *x\n", "[~,,*1]"),
-            ("b: 1.50\na: [x, '1']", "{\"a\":[\"x\",\"1\"],\"b\":1.50}"),
-            ("\u{feff}a: 1\n", "{\"\\u{feff}a\":1}"),
-            ("\u{feff}# c\na: 1\n", "\u{feff}# c\na: 1"),
-            ("a: b: c\n", "a: b: c"),
-        ] {
-            assert_eq!(stored_pack_values(text), meaning, "{text:?}");
-        }
-    }
-}

@@ -37,6 +37,26 @@ fn documents_of_clusters_and_gateways_keep_their_revisions() {
     }
 }
 
+/// The revisions are those that 06eedec computes.
+#[test]
+fn values_of_packs_in_rare_notations_keep_their_revisions() {
+    let mut stored = stored("clusters").into_iter();
+    let stored = stored.find(|it| it["document"]["name"] == "pack-values");
+    let mut document = stored.unwrap()["document"].take();
+    for (values, revision) in [
+        ("a:\nb: ~\nc: null\n", "99c08c0268def9bb"),
+        ("- \n- &x\n- *x\n", "96324dcf12723523"),
+        ("b: 1.50\na: [x, '1']", "4526bd17f49890e2"),
+        ("\u{feff}a: 1\n", "2218864dc02eeda0"),
+        ("\u{feff}# c\na: 1\n", "64204f0743710d45"),
+        ("a: b: c\n", "7ac5d4455cba9194"),
+    ] {
+        document["cluster_profile"]["packs"][0]["values"] = values.into();
+        let document = ClusterDocument::read(&Node::from_json(&document)).unwrap();
+        assert_eq!(document.plan().workers[0].revision, revision, "{values:?}");
+    }
+}
+
 /// If this test fails, an upgrade would replace every machine of such pools. The stored revisions depend on the spelling, those of today do not.
 #[test]
 fn machines_of_pools_keep_their_revisions() {

@@ -17,6 +17,7 @@ mod power;
 mod refusals;
 mod region;
 mod replay;
+mod saved_region;
 mod scripts;
 mod server;
 mod signature;

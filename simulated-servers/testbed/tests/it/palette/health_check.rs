@@ -45,10 +45,12 @@ async fn silent_workers_are_replaced_when_their_time_is_over() {
         }
     }
 
-    let silence = "unhealthyConditions: [{type: Ready, status: Unknown, timeout: 2h}]";
+    let silence = "unhealthyConditions: [{type: Ready, status: 'False', timeout: 5m}, {type: Ready, status: Unknown, timeout: 1h30m}]";
     for (own, minutes, is_kept) in [
         (silence, 60, true),
         ("maxUnhealthy: 0", 60, true),
+        ("maxUnhealthy: 40%", 60, true),
+        ("nodeStartupTimeout: 1m", 9, true),
         ("", 11, false),
     ] {
         let mut body = pool("workers", 2, false);
