@@ -29,12 +29,7 @@ done
 
 status=0
 # Only what is published has to be small.
-fail() { echo "  $1" >&2; [ "$profile" != release ] || status=1; }
-# The aim is 30 MiB. The libraries for Windows and Arm miss it by a sixth, and are kept from growing further.
-case $platform in
-    win32-* | linux-arm64) library=36 package_of_it=14 ;;
-    *) library=30 package_of_it=11 ;;
-esac
+fail() { echo "  $1" >&2; [ "$profile" != published ] || status=1; }
 check() { # FILE MIB
     local bytes
     bytes=$(wc -c <"$1")
@@ -55,10 +50,7 @@ rm -f "$binaries"/*.sha256
 for binary in "$binaries"/{palette_maas/_native.*[od],palette-maas*}; do
     case $binary in *.tgz) continue ;; esac
     [ -f "$binary" ] || continue
-    case $binary in
-        */palette-maas.node | */_native.*) check "$binary" $library ;;
-        *) check "$binary" 30 ;;
-    esac
+    check "$binary" 30
     [ -n "$glibc" ] || continue
     needed=$(readelf --version-info --wide "$binary" | grep -oE 'GLIBC_[0-9.]+' | sort --version-sort | tail -n 1)
     echo "  needs $needed"
@@ -77,6 +69,6 @@ else
     cp "$CARGO_TARGET_DIR"/package/*.crate "$out"
 fi
 for package in "$out"/*; do
-    case $package in *.exe | */palette-maas-*[0-9] | *.sha256) ;; *) check "$package" $package_of_it ;; esac
+    case $package in *.exe | */palette-maas-*[0-9] | *.sha256) ;; *) check "$package" 13 ;; esac
 done
 exit $status

@@ -32,9 +32,8 @@ fi
 
 # All packages share what they are built of, and nothing with debug builds.
 export CARGO_TARGET_DIR=$repository/target/packages-build
-export CARGO_PROFILE_RELEASE_LTO=thin
 # With PROFILE=from-source a change of these scripts is tried in a third of the time.
-profile=${PROFILE:-release}
+profile=${PROFILE:-published}
 compiled=$CARGO_TARGET_DIR/$target/$profile
 case $platform in *-musl)
     export "CARGO_TARGET_$(echo "$target" | tr a-z- A-Z_)_RUSTFLAGS=-Cforce-unwind-tables=no"
