@@ -9,6 +9,8 @@ packages=("ansible-core>=2.17" griffelib==2.3.0 pytest==9.2.0 pytest-asyncio==1.
     # What people use beside this package.
     "pandas==3.1.2; python_version >= '3.11'" "pandas==2.3.3; python_version < '3.11'" pydantic==2.14.4 fastapi==0.168.3 httpx==0.29.0)
 native=$(bash tests/compile.sh _native)
+# Hundreds of processes would compile the same modules.
+unset PYTHONDONTWRITEBYTECODE
 mkdir -p target/python
 cd target/python
 

@@ -2,6 +2,8 @@
 # The compiler as `make test` calls it. Code that is not optimised spends its time calling small functions of the standard library: in libraries LLVM inlines
 # these and does nothing else. That takes a sixth longer to compile; `opt-level = 1` would take four times as long.
 case " $* " in
+    # A crate is optimised for those that use it: its own tests take less time than that would.
+    *" -C opt-level="*" --test "* | *" --test "*" -C opt-level="*) exec "$@" -Copt-level=0 -Cdebug-assertions=off ;;
     *" -C opt-level="*) exec "$@" ;;
     *" --crate-type lib "*) ;;
     *) exec "$@" ;;

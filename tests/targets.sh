@@ -8,4 +8,5 @@ if ! command -v rustup > /dev/null; then
     exit 0
 fi
 rustup --quiet target add "${targets[@]}"
-cargo check --locked --quiet --package lifecycle-core "${targets[@]/#/--target=}"
+# `make lint` has had it linted.
+env -u RUSTC_WORKSPACE_WRAPPER cargo check --locked --quiet --package lifecycle-core "${targets[@]/#/--target=}"
