@@ -115,7 +115,7 @@ async fn what_an_approved_run_has_left_needs_no_second_approval() {
     let other = driver(&bench.testbed, &key, &bench.testbed.palette_api_key());
     let mut apply = bench.driver.apply(&wanted, &approved);
     let (mut before_it, mut after_it) = (0, 0);
-    while after_it < 25 && apply.next().await.is_some() {
+    while let Some(event) = apply.next().await {
         // Until something is sent, nothing is approved.
         let is_begun = changes(&bench.testbed).len() > sent;
         let preview = other.preview(&wanted).await.unwrap();
@@ -125,6 +125,10 @@ async fn what_an_approved_run_has_left_needs_no_second_approval() {
         } else {
             &mut before_it
         }) += 1;
+        // All of the first turn is sent. It may now wait for a machine, and tell nothing more.
+        if event.to_string().contains("waiting until edge-lab") {
+            break;
+        }
     }
     drop(apply);
     assert!(before_it > 0 && after_it > 10, "{before_it}, {after_it}");
