@@ -32,7 +32,7 @@ fi
 
 # All packages share what they are built of, and nothing with debug builds.
 export CARGO_TARGET_DIR=$repository/target/packages-build
-# With PROFILE=from-source a change of these scripts is tried in a third of the time.
+# With PROFILE=from-source a change of these scripts is tried sooner.
 profile=${PROFILE:-published}
 compiled=$CARGO_TARGET_DIR/$target/$profile
 case $platform in *-musl)
