@@ -16,13 +16,13 @@ use sdk_transport::{
     Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Redactor,
     ResponseLog, WaitOptions, Waiter,
     definition::{
-        Answer, Answered, Api, Asked, Block, Definition, Described, Given, LookUp, Record,
-        Remembered, Tolerant, Type, normal, normal_element, part,
+        Answer, Answered, Api, Asked, Block, Definition, Given, LookUp, Readable, Record,
+        Remembered, Type, normal, normal_element, part, read_answer, read_element,
     },
     lenient,
     redact::gives_access,
 };
-use serde::{Deserialize, Deserializer, de::DeserializeOwned};
+use serde::de::DeserializeOwned;
 use serde_json::{Value, value::RawValue};
 use url::Url;
 
@@ -295,20 +295,33 @@ impl Client {
         }
     }
 
-    pub(crate) async fn json<T: Described>(
+    pub(crate) async fn json<T: Readable + Send>(
         &self,
         definition: &'static Definition,
         given: Given,
     ) -> Result<T, Error> {
+        let mut answer = T::blank();
+        let mut read = |text: &[u8]| read_answer(text, answer.slot());
+        self.read(definition, given, &mut read).await?;
+        Ok(answer)
+    }
+
+    /// Hands the JSON that a call answers to `read`.
+    async fn read(
+        &self,
+        definition: &'static Definition,
+        given: Given,
+        read: &mut (dyn FnMut(&[u8]) -> Result<(), Error> + Send),
+    ) -> Result<(), Error> {
         let Some(operation) = &definition.operation else {
             return Err(Error::new(ErrorKind::Internal, "the call sends nothing"));
         };
         let (http, call, answer) = match self.execute(definition, given).await {
             Ok(Some(sent)) => sent,
-            Ok(None) => return lenient::decode(b"[]").map(|Tolerant(empty)| empty),
+            Ok(None) => return read(b"[]"),
             // Nothing is called so.
             Err(error) if operation.method == "DELETE" && is_gone(&error) => {
-                return lenient::decode(b"false").map(|Tolerant(none)| none);
+                return read(b"false");
             }
             Err(error) => return Err(error),
         };
@@ -335,9 +348,20 @@ impl Client {
             None => Ok(&body[..]),
         };
         meant
-            .and_then(lenient::decode)
-            .map(|Tolerant(answer)| answer)
+            .and_then(read)
             .map_err(|error| http.unreadable(definition.name, &error))
+    }
+
+    /// An answer as it came.
+    async fn raw(
+        &self,
+        definition: &'static Definition,
+        given: Given,
+    ) -> Result<Box<RawValue>, Error> {
+        let mut raw = Box::default();
+        let mut read = |text: &[u8]| lenient::decode(text).map(|it| raw = it);
+        self.read(definition, given, &mut read).await?;
+        Ok(raw)
     }
 
     fn learn_secrets(&self, answer: &Value) {
@@ -400,7 +424,17 @@ impl Client {
         }
     }
 
-    pub(crate) async fn elements<T: DeserializeOwned + Send>(
+    pub(crate) async fn elements<T: Readable + Send>(
+        &self,
+        definition: &'static Definition,
+        given: Given,
+    ) -> Result<List<T>, Error> {
+        let read = |index, text: &[u8]| read_element("", index, text);
+        self.execute_list(definition, given, read).await
+    }
+
+    /// The same with a type of the caller's choice.
+    pub(crate) async fn elements_as<T: DeserializeOwned + Send>(
         &self,
         definition: &'static Definition,
         given: Given,
@@ -490,17 +524,6 @@ fn known_as(machine: &Machine) -> String {
     format!("{} ({})", machine.hostname, machine.system_id)
 }
 
-/// An answer as it came.
-struct Raw(Box<RawValue>);
-
-impl Described for Raw {
-    const TYPE: Type = Type::Json;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        Box::deserialize(from).map(Self)
-    }
-}
-
 impl Api for Client {
     const BLOCKS: &'static [&'static Block<Self>] = crate::CALLS;
 
@@ -512,7 +535,7 @@ impl Api for Client {
             }
             // In clear: the other side hides them again.
             Type::Secrets => {
-                let Raw(raw) = self.json(call, given).await?;
+                let raw = self.raw(call, given).await?;
                 Ok(Answer::Value(raw.get().to_owned()))
             }
             Type::Bytes => Answered::answer(self.bytes(call, given).await?),
@@ -522,7 +545,7 @@ impl Api for Client {
                 Ok(Answer::elements(list, None))
             }
             _ => {
-                let Raw(raw) = self.json(call, given).await?;
+                let raw = self.raw(call, given).await?;
                 normal(&call.answer, raw.get().as_bytes())
                     .map(Answer::Value)
                     .map_err(|error| self.http.unreadable(call.name, &error))

@@ -175,10 +175,6 @@ impl fmt::Display for CommaList {
 
 impl Described for CommaList {
     const TYPE: Type = Type::CommaList;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        Self::deserialize(from)
-    }
 }
 
 impl Give for CommaList {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
-use sdk_transport::definition::{Described, Recorded, Type, null_default};
+use sdk_transport::definition::{Described, Recorded, Type, readable};
 
 use crate::{BlockDevice, Partition};
 
@@ -46,13 +46,11 @@ impl<'de> Deserialize<'de> for StorageDevice {
     }
 }
 
+readable!(StorageDevice => Other);
+
 impl Described for StorageDevice {
     const TYPE: Type = Type::OneOf(&[
         ("partition", <Partition as Recorded>::record),
         ("", <BlockDevice as Recorded>::record),
     ]);
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        null_default(from)
-    }
 }

@@ -10,13 +10,12 @@ use sdk_transport::{
     Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, List, Page,
     Pager, Redactor, ResponseLog, Secret, Service, WaitOptions, Waiter,
     definition::{
-        Answer, Answered, Api, Asked, Block, Definition, Described, Given, LookUp, Operation,
-        Record, Remembered, Tolerant, Type, normal, normal_element, part,
+        Answer, Answered, Api, Asked, Block, Definition, Given, LookUp, Operation, Readable,
+        Record, Remembered, Type, normal, normal_element, part, read_answer, read_element,
     },
     lenient,
     url::parse_base,
 };
-use serde::de::DeserializeOwned;
 use serde_json::Value;
 use tokio::sync::OnceCell;
 use url::Url;
@@ -320,14 +319,16 @@ impl Client {
             .map_err(|error| self.http.unreadable(definition.name, &error))
     }
 
-    pub(crate) async fn json<T: Described>(
+    pub(crate) async fn json<T: Readable>(
         &self,
         definition: &'static Definition,
         given: Given,
     ) -> Result<T, Error> {
         let answer = self.ask(definition, given).await?;
-        self.read(definition, answer.as_ref(), lenient::decode)
-            .map(|Tolerant(answer)| answer)
+        let mut value = T::blank();
+        let read = |text: &[u8]| read_answer(text, value.slot());
+        self.read(definition, answer.as_ref(), read)?;
+        Ok(value)
     }
 
     /// For answers that say no more than that it was done.
@@ -386,7 +387,7 @@ impl Client {
         self.ask(definition, given).await
     }
 
-    pub(crate) async fn elements<T: DeserializeOwned>(
+    pub(crate) async fn elements<T: Readable>(
         &self,
         definition: &'static Definition,
         given: Given,
@@ -396,7 +397,7 @@ impl Client {
     }
 
     /// A list that pages by itself.
-    pub(crate) fn pages<T: DeserializeOwned + Send + 'static>(
+    pub(crate) fn pages<T: Readable + Send + 'static>(
         &self,
         definition: &'static Definition,
         given: Given,
@@ -409,8 +410,8 @@ impl Client {
     }
 }
 
-fn element<T: DeserializeOwned>(index: usize, text: &[u8]) -> Result<T, Error> {
-    lenient::decode_element("items", index, text)
+fn element<T: Readable>(index: usize, text: &[u8]) -> Result<T, Error> {
+    read_element("items", index, text)
 }
 
 impl Api for Client {

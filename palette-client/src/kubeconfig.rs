@@ -8,7 +8,6 @@ use sdk_transport::{
     Error, Secret,
     definition::{Answer, Answered, Described, Type, calls},
 };
-use serde::{Deserialize, Deserializer};
 
 use crate::cluster::ClusterHandle;
 
@@ -66,10 +65,6 @@ impl Answered for Kubeconfig {
 
 impl Described for Kubeconfig {
     const TYPE: Type = Type::Secret;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        Secret::deserialize(from).map(Self)
-    }
 }
 
 #[calls(noun = "kubeconfig")]

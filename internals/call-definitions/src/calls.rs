@@ -542,10 +542,6 @@ fn sending(
         let ReturnType::Type(_, outcome) = &signature.output else {
             return quote! {};
         };
-        if !signature.generics.params.is_empty() {
-            // A type of the caller's choice may not live long enough.
-            return quote! { #client.#method(call, given).await };
-        }
         quote! {
             let client = #client.clone();
             ::sdk_transport::call::Call::new(async move {
@@ -556,7 +552,10 @@ fn sending(
     };
     let is_nothing = matches!(answer, Type::Tuple(tuple) if tuple.elems.is_empty());
     let is_bytes = answer.to_token_stream().to_string() == "Bytes";
-    let send = if is_nothing {
+    let send = if !signature.generics.params.is_empty() {
+        // A type of the caller's choice may not live long enough for a `Call`.
+        quote! { #client.elements_as(call, given).await }
+    } else if is_nothing {
         owned("done")
     } else if is_bytes {
         owned("bytes")

@@ -136,17 +136,6 @@ fn described(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
         .collect()
 }
 
-/// `private_ips` becomes `privateIps`.
-fn camel(name: &str) -> String {
-    let mut words = name.split('_');
-    let first = words.next().unwrap_or_default().to_owned();
-    words.fold(first, |text, word| {
-        let mut letters = word.chars();
-        let first = letters.next().map(|letter| letter.to_ascii_uppercase());
-        text + &first.into_iter().chain(letters).collect::<String>()
-    })
-}
-
 /// The record that a struct is as a value.
 fn record(item: &ItemStruct, fields: &[Described], more: &TokenStream) -> TokenStream {
     let name = item.ident.to_string();
@@ -237,30 +226,13 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
     );
     let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
     let named = named(ident, key_name.as_deref(), &fields);
-    let name = ident.to_string();
     let declared = fields.iter().map(|described| &described.field);
     let idents: Vec<_> = fields
         .iter()
         .map(|described| &described.field.ident)
         .collect();
     let names: Vec<_> = fields.iter().map(|described| &described.name).collect();
-    let found = fields.iter().map(|described| {
-        let name = &described.name;
-        let other = described
-            .marks
-            .wire
-            .as_ref()
-            .map_or_else(|| camel(name), LitStr::value);
-        // By length first: a machine has a hundred fields, and a build that is not optimised would compare with each.
-        let (length, other_length) = (name.len(), other.len());
-        if *name == other {
-            quote! { (#length, #name) }
-        } else if length == other_length {
-            quote! { (#length, #name | #other) }
-        } else {
-            quote! { (#length, #name) | (#other_length, #other) }
-        }
-    });
+    let indices = 0..fields.len();
     Ok(quote! {
         #(#attributes)*
         #[derive(Clone, Debug, Default, PartialEq)]
@@ -275,18 +247,26 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             fn record() -> &'static ::sdk_transport::definition::Record #record
         }
 
-        impl ::sdk_transport::definition::Model for #ident {
-            fn set<'de, A: ::sdk_transport::definition::MapAccess<'de>>(
-                &mut self,
-                name: &str,
-                from: &mut A,
-            ) -> Result<bool, A::Error> {
-                match (name.len(), name) {
-                    #(#found => ::sdk_transport::definition::read_field(&mut self.#idents, from),)*
-                    _ => Ok(false),
-                }
+        impl ::sdk_transport::definition::Readable for #ident {
+            fn blank() -> Self {
+                Self::default()
             }
 
+            fn slot(&mut self) -> ::sdk_transport::definition::Slot<'_> {
+                ::sdk_transport::definition::Slot::Model(<Self as ::sdk_transport::definition::Recorded>::record(), self)
+            }
+        }
+
+        impl ::sdk_transport::definition::Fields for #ident {
+            fn field(&mut self, index: usize) -> ::sdk_transport::definition::Slot<'_> {
+                match index {
+                    #(#indices => ::sdk_transport::definition::Readable::slot(&mut self.#idents),)*
+                    _ => ::sdk_transport::definition::Slot::Object(&mut self.extra),
+                }
+            }
+        }
+
+        impl ::sdk_transport::definition::Model for #ident {
             fn write<S: ::sdk_transport::definition::SerializeMap>(&self, to: &mut S) -> Result<(), S::Error> {
                 let mut to = ::sdk_transport::definition::WriteFields::new(to);
                 #(to.put(#names, &self.#idents);)*
@@ -296,15 +276,11 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             fn extra(&self) -> &::sdk_transport::definition::Extra {
                 &self.extra
             }
-
-            fn extra_mut(&mut self) -> &mut ::sdk_transport::definition::Extra {
-                &mut self.extra
-            }
         }
 
         impl<'de> ::sdk_transport::definition::Deserialize<'de> for #ident {
             fn deserialize<D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                ::sdk_transport::definition::read_model(#name, from)
+                ::sdk_transport::definition::read_model(from)
             }
         }
 
@@ -317,10 +293,6 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         impl ::sdk_transport::definition::Described for #ident {
             const TYPE: ::sdk_transport::definition::Type =
                 ::sdk_transport::definition::Type::Record(<Self as ::sdk_transport::definition::Recorded>::record);
-
-            fn read<'de, D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                ::sdk_transport::definition::null_default(from)
-            }
         }
 
         #named

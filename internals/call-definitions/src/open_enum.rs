@@ -129,37 +129,28 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
             &CHOICES
         }
     };
-    let default = default.map(|default| {
-        quote! {
+    let reading = match default {
+        Some(default) => quote! {
             impl Default for #ident {
                 fn default() -> Self {
                     Self::#default
                 }
             }
 
-            impl ::sdk_transport::definition::Described for #ident {
-                const TYPE: ::sdk_transport::definition::Type =
-                    ::sdk_transport::definition::Type::Choice(Self::choices);
+            ::sdk_transport::definition::readable!(#ident => Other);
+        },
+        None => quote! {
+            impl ::sdk_transport::definition::Readable for #ident {
+                fn blank() -> Self {
+                    Self::Other(Default::default())
+                }
 
-                fn read<'de, D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                    ::sdk_transport::definition::null_default(from)
+                fn slot(&mut self) -> ::sdk_transport::definition::Slot<'_> {
+                    ::sdk_transport::definition::Slot::Required(self)
                 }
             }
-        }
-    });
-    // Without a default, `null` means something only where there may be nothing.
-    let default = default.unwrap_or_else(|| {
-        quote! {
-            impl ::sdk_transport::definition::Described for #ident {
-                const TYPE: ::sdk_transport::definition::Type =
-                    ::sdk_transport::definition::Type::Choice(Self::choices);
-
-                fn read<'de, D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                    ::sdk_transport::definition::Deserialize::deserialize(from)
-                }
-            }
-        }
-    });
+        },
+    };
     let body = if numbered {
         quote! {
             #(#attributes)*
@@ -285,7 +276,11 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
             pub fn choices() -> &'static ::sdk_transport::definition::Choices #choices
         }
 
-        #default
+        #reading
+
+        impl ::sdk_transport::definition::Described for #ident {
+            const TYPE: ::sdk_transport::definition::Type = ::sdk_transport::definition::Type::Choice(Self::choices);
+        }
 
         impl ::sdk_transport::definition::Give for #ident {
             fn give(&self) -> Option<::sdk_transport::definition::Value> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use sdk_transport::{
     Error,
-    definition::{Answer, Answered, Described, Give, Type, model, null_default, taken},
+    definition::{Answer, Answered, Described, Give, Type, model, readable, taken},
     redact::MASK,
 };
 use serde::{Deserialize, Deserializer, Serialize};
@@ -416,12 +416,10 @@ impl<'de> Deserialize<'de> for PowerParameters {
     }
 }
 
+readable!(PowerParameters => Other);
+
 impl Described for PowerParameters {
     const TYPE: Type = Type::Secrets;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        null_default(from)
-    }
 }
 
 impl Give for PowerParameters {

@@ -102,10 +102,6 @@ impl<'de> Deserialize<'de> for UserData {
 
 impl Described for UserData {
     const TYPE: Type = Type::Bytes;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        Self::deserialize(from)
-    }
 }
 
 impl Give for UserData {

@@ -1,15 +1,13 @@
 //! Types, fields, records and named values, as other languages need to know them.
 
-use std::{
-    borrow::Cow, collections::BTreeMap, fmt, marker::PhantomData, sync::OnceLock, time::Duration,
-};
+use std::{collections::BTreeMap, sync::OnceLock, time::Duration};
 
 use jiff::Timestamp;
-use serde::{Deserialize, Deserializer, de::Visitor};
+use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value};
 
-use super::normal::UNSET_TIME;
-use crate::{List, Pager, Patch, Secret, WaitOptions, lenient};
+use super::field_names::FieldNames;
+use crate::{List, Pager, Patch, Secret, WaitOptions};
 
 /// Leads to a description. Records may hold each other, which constants cannot.
 pub type RecordOf = fn() -> &'static Record;
@@ -186,9 +184,9 @@ pub struct Record {
     pub also: &'static [(&'static str, &'static str)],
     /// How it is sent, if it is what a call takes.
     pub input: Option<Input>,
-    /// Each name that a server may use for a field, sorted, with the field's index.
+    /// Each name that a server may use for a field.
     #[doc(hidden)]
-    pub places: OnceLock<Vec<(Cow<'static, str>, usize)>>,
+    pub places: OnceLock<FieldNames>,
 }
 
 impl Record {
@@ -219,42 +217,9 @@ impl Record {
 
     /// The index of the field that a server means by a name: its place on the wire, or its own name in either case.
     pub fn place(&self, name: &str) -> Option<usize> {
-        // By length first: most comparisons are then of numbers.
-        let order = |a: &str, b: &str| a.len().cmp(&b.len()).then_with(|| a.cmp(b));
-        let names = self.places.get_or_init(|| {
-            let fields = self.fields.iter().enumerate();
-            let mut names: Vec<_> = fields
-                .flat_map(|(index, field)| {
-                    let other = if field.wire == field.name {
-                        Cow::Owned(camel(field.name))
-                    } else {
-                        Cow::Borrowed(field.wire)
-                    };
-                    [(field.name.into(), index), (other, index)]
-                })
-                .collect();
-            names.sort_by(|(a, _), (b, _)| order(a, b));
-            names.dedup_by(|(a, _), (b, _)| a == b);
-            names
-        });
-        let found = names.binary_search_by(|(known, _)| order(known, name));
-        found.ok().map(|at| names[at].1)
+        let names = self.places.get_or_init(|| FieldNames::of(self.fields));
+        names.index(name)
     }
-}
-
-/// `min_size` becomes `minSize`.
-fn camel(name: &str) -> String {
-    let mut after_a_word = false;
-    name.chars()
-        .filter_map(|letter| {
-            let capital = std::mem::replace(&mut after_a_word, letter == '_');
-            match letter {
-                '_' => None,
-                _ if capital => Some(letter.to_ascii_uppercase()),
-                _ => Some(letter),
-            }
-        })
-        .collect()
 }
 
 /// How the options of a call are sent.
@@ -342,43 +307,9 @@ impl Choices {
 }
 
 /// A type that stands in a model, an argument or an answer.
-pub trait Described: Sized {
+pub trait Described {
     /// What other languages need to know of it.
     const TYPE: Type;
-
-    /// Reads what servers really send: `null` for empty, `42.0` or `"42"` for a whole number.
-    ///
-    /// # Errors
-    /// What makes no sense for this type.
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error>;
-
-    /// The same where there may be nothing.
-    ///
-    /// # Errors
-    /// As [`Described::read`].
-    fn read_optional<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Self>, D::Error> {
-        struct Maybe<T>(PhantomData<T>);
-        impl<'de, T: Described> Visitor<'de> for Maybe<T> {
-            type Value = Option<T>;
-
-            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a value or null")
-            }
-
-            fn visit_none<E>(self) -> Result<Self::Value, E> {
-                Ok(None)
-            }
-
-            fn visit_unit<E>(self) -> Result<Self::Value, E> {
-                Ok(None)
-            }
-
-            fn visit_some<D: Deserializer<'de>>(self, from: D) -> Result<Self::Value, D::Error> {
-                T::read(from).map(Some)
-            }
-        }
-        from.deserialize_option(Maybe(PhantomData))
-    }
 }
 
 /// The number or the name of an object, where a server takes either.
@@ -425,216 +356,51 @@ pub trait Recorded {
     fn record() -> &'static Record;
 }
 
-/// Reads through [`Described::read`].
-pub struct Tolerant<T>(pub T);
-
-impl<'de, T: Described> Deserialize<'de> for Tolerant<T> {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        T::read(from).map(Self)
-    }
-}
-
 macro_rules! described {
-    ($($rust:ty => $kind:expr, $read:path;)*) => {
+    ($($rust:ty => $kind:expr,)*) => {
         $(impl Described for $rust {
             const TYPE: Type = $kind;
-
-            fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                $read(from)
-            }
         })*
     };
 }
 
 described! {
-    () => Type::Nothing, lenient::null_default;
-    bool => Type::Boolean, lenient::null_default;
-    String => Type::Text, lenient::null_default;
-    Value => Type::Json, Value::deserialize;
-    Map<String, Value> => Type::Map(&Type::Json), lenient::null_default;
-    Secret => Type::Secret, lenient::null_default;
-    Key => Type::Key, Key::deserialize;
-}
-
-impl Described for Duration {
-    const TYPE: Type = Type::Duration;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let seconds = f64::deserialize(from)?;
-        Self::try_from_secs_f64(seconds)
-            .map_err(|_| serde::de::Error::custom("expected a time of 0 or more"))
-    }
-}
-
-impl Described for f64 {
-    const TYPE: Type = Type::Number;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        Ok(lenient::optional_number(from)?.unwrap_or_default())
-    }
-
-    fn read_optional<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Self>, D::Error> {
-        lenient::optional_number(from)
-    }
-}
-
-/// A time that Go never set is none.
-impl Described for Timestamp {
-    const TYPE: Type = Type::Time;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        moment(&String::deserialize(from)?)
-    }
-
-    fn read_optional<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Self>, D::Error> {
-        match Option::<String>::deserialize(from)? {
-            Some(text) if !text.is_empty() && !text.starts_with(UNSET_TIME) => {
-                moment(&text).map(Some)
-            }
-            _ => Ok(None),
-        }
-    }
-}
-
-fn moment<E: serde::de::Error>(text: &str) -> Result<Timestamp, E> {
-    lenient::time(text).ok_or_else(|| E::invalid_value(serde::de::Unexpected::Str(text), &"a time"))
-}
-
-macro_rules! integers {
-    ($($rust:ty => $kind:expr,)*) => {
-        $(impl Described for $rust {
-            const TYPE: Type = $kind;
-
-            fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                lenient::integer(from)
-            }
-
-            fn read_optional<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Self>, D::Error> {
-                lenient::optional_integer(from)
-            }
-        })*
-    };
-}
-
-integers! {
+    () => Type::Nothing,
+    bool => Type::Boolean,
     i32 => Type::Integer,
     i64 => Type::Integer,
     u16 => Type::Count,
     u32 => Type::Count,
     u64 => Type::Count,
+    f64 => Type::Number,
+    String => Type::Text,
+    Key => Type::Key,
+    Timestamp => Type::Time,
+    Duration => Type::Duration,
+    Secret => Type::Secret,
+    bytes::Bytes => Type::Bytes,
+    Value => Type::Json,
+    Map<String, Value> => Type::Map(&Type::Json),
+    WaitOptions => Type::Wait,
 }
 
-impl<T: Described> Described for Option<T> {
-    const TYPE: Type = Type::Optional(&T::TYPE);
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        T::read_optional(from)
-    }
-}
-
-impl<T: Described> Described for Patch<T> {
-    const TYPE: Type = Type::Patch(&T::TYPE);
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        Ok(T::read_optional(from)?.map_or(Self::Clear, Self::Set))
-    }
-}
-
-impl<T: Described> Described for Box<T> {
-    const TYPE: Type = T::TYPE;
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        T::read(from).map(Self::new)
-    }
-}
-
-/// `null` in the place of a list is an empty one; `null` among its elements is left out.
-impl<T: Described> Described for Vec<T> {
-    const TYPE: Type = Type::List(&T::TYPE);
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let elements: Option<Vec<Option<Tolerant<T>>>> = Option::deserialize(from)?;
-        let mut elements: Self = elements
-            .into_iter()
-            .flatten()
-            .flatten()
-            .map(|element| element.0)
-            .collect();
-        // Thousands of machines hold many short lists; what growing set aside would be a third of their memory.
-        elements.shrink_to_fit();
-        Ok(elements)
-    }
-}
-
-/// `null` and `""` in the place of a map are an empty one.
-impl<T: Described> Described for BTreeMap<String, T> {
-    const TYPE: Type = Type::Map(&T::TYPE);
-
-    fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        struct Pairs<T>(PhantomData<T>);
-        impl<'de, T: Described> Visitor<'de> for Pairs<T> {
-            type Value = BTreeMap<String, T>;
-
-            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("an object")
-            }
-
-            fn visit_unit<E>(self) -> Result<Self::Value, E> {
-                Ok(BTreeMap::new())
-            }
-
-            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Self::Value, E> {
-                if text.is_empty() {
-                    Ok(BTreeMap::new())
-                } else {
-                    Err(E::invalid_type(serde::de::Unexpected::Str(text), &self))
-                }
-            }
-
-            fn visit_map<A: serde::de::MapAccess<'de>>(
-                self,
-                mut map: A,
-            ) -> Result<Self::Value, A::Error> {
-                let mut pairs = BTreeMap::new();
-                while let Some((name, Tolerant(value))) = map.next_entry()? {
-                    pairs.insert(name, value);
-                }
-                Ok(pairs)
-            }
-        }
-        from.deserialize_any(Pairs(PhantomData))
-    }
-}
-
-/// It is taken out of what was given, never out of text.
-impl Described for WaitOptions {
-    const TYPE: Type = Type::Wait;
-
-    fn read<'de, D: Deserializer<'de>>(_: D) -> Result<Self, D::Error> {
-        Err(serde::de::Error::custom("how to wait is no field"))
-    }
-}
-
-/// An answer that is no JSON.
-impl Described for bytes::Bytes {
-    const TYPE: Type = Type::Bytes;
-
-    fn read<'de, D: Deserializer<'de>>(_: D) -> Result<Self, D::Error> {
-        Err(serde::de::Error::custom("bytes are no field"))
-    }
-}
-
-/// What only answers hold; it is never read as a field.
-macro_rules! answers_only {
-    ($($rust:ident => $kind:ident),*) => {
-        $(impl<T: Described> Described for $rust<T> {
+macro_rules! containers {
+    ($($rust:ty => $kind:ident,)*) => {
+        $(impl<T: Described> Described for $rust {
             const TYPE: Type = Type::$kind(&T::TYPE);
-
-            fn read<'de, D: Deserializer<'de>>(_: D) -> Result<Self, D::Error> {
-                Err(serde::de::Error::custom("a list of answers is no field"))
-            }
         })*
     };
 }
 
-answers_only!(List => Elements, Pager => Pages);
+containers! {
+    Option<T> => Optional,
+    Patch<T> => Patch,
+    Vec<T> => List,
+    BTreeMap<String, T> => Map,
+    List<T> => Elements,
+    Pager<T> => Pages,
+}
+
+impl<T: Described> Described for Box<T> {
+    const TYPE: Type = T::TYPE;
+}

@@ -155,7 +155,9 @@ impl Give for Duration {
 
 impl Taken for Duration {
     fn taken(value: Value) -> Result<Self, serde_json::Error> {
-        <Self as super::Described>::read(value)
+        let seconds: f64 = serde_json::from_value(value)?;
+        Self::try_from_secs_f64(seconds)
+            .map_err(|_| serde::de::Error::custom("expected a time of 0 or more"))
     }
 }
 
@@ -264,12 +266,6 @@ macro_rules! taken_options {
         impl $crate::definition::Described for $rust {
             const TYPE: $crate::definition::Type =
                 $crate::definition::Type::Record(<Self as $crate::definition::Recorded>::record);
-
-            fn read<'de, D: $crate::definition::Deserializer<'de>>(
-                from: D,
-            ) -> Result<Self, D::Error> {
-                $crate::definition::read_options(from)
-            }
         }
 
         impl $crate::definition::Taken for $rust {

@@ -7,13 +7,16 @@
 mod answer;
 mod block;
 mod described;
+mod field_names;
 mod given;
 mod interrupted;
 mod model;
 mod names;
 mod normal;
+mod reading;
 mod reference;
 mod request;
+mod slot;
 
 pub use call_definitions::{calls, model, open_enum, options};
 
@@ -24,28 +27,27 @@ pub use block::{
 };
 pub use described::{
     Choice, Choices, Described, Field, Finish, Input, Key, Problem, Record, RecordOf, Recorded,
-    Tolerant, Type, Written,
+    Type, Written,
 };
+#[doc(hidden)]
+pub use field_names::FieldNames;
 pub use given::{Give, Given, IntoMany, Progress, Taken};
 #[doc(hidden)]
 pub use given::{take_field, take_options};
 pub use interrupted::interrupted;
 pub use model::{
-    Extra, Model, Options, WriteFields, next, read_field, read_model, read_name, read_number,
-    read_options, write_model,
+    Extra, Model, Options, WriteFields, read_name, read_number, read_options, write_model,
 };
 pub use names::{Asked, LookUp, Named, Remembered, Unknown, ambiguous, name_of, resolve, some_of};
 pub use normal::{defaults, normal, normal_element, part};
+pub use reading::{read_answer, read_element, read_model};
 pub use reference::{KIND, key_of, kinds, unmarked};
 pub use request::{Request, put};
-
-pub use crate::lenient::null_default;
+pub use slot::{Elements, Fields, FromValue, Integer, Optional, Pairs, Readable, Slot};
 
 #[doc(hidden)]
-pub use crate::{answered, taken, taken_options};
+pub use crate::{answered, readable, taken, taken_options};
 #[doc(hidden)]
-pub use serde::{
-    Deserialize, Deserializer, Serialize, Serializer, de::MapAccess, ser::SerializeMap,
-};
+pub use serde::{Deserialize, Deserializer, Serialize, Serializer, ser::SerializeMap};
 #[doc(hidden)]
 pub use serde_json::{Error as JsonError, Value};

@@ -1,15 +1,15 @@
-//! Reading and writing of what servers send and of what calls take.
+//! Writing what servers have sent, and reading what calls take.
 
-use std::{borrow::Cow, fmt, marker::PhantomData};
+use std::{borrow::Cow, fmt};
 
 use serde::{
     Deserialize, Deserializer, Serialize, Serializer,
-    de::{self, MapAccess, Unexpected, Visitor},
+    de::{self, Visitor},
     ser::SerializeMap,
 };
 use serde_json::{Map, Value};
 
-use super::{Choices, Described, Record, Recorded, described::Tolerant};
+use super::{Choices, Record, Recorded};
 use crate::input;
 
 /// Fields without a name in this version.
@@ -17,12 +17,6 @@ pub type Extra = Map<String, Value>;
 
 /// What a server sends.
 pub trait Model: Recorded + Default {
-    /// Reads the field of this name; false if there is none.
-    ///
-    /// # Errors
-    /// What makes no sense for the field.
-    fn set<'de, A: MapAccess<'de>>(&mut self, name: &str, from: &mut A) -> Result<bool, A::Error>;
-
     /// Writes the fields under the names that they have in every language.
     ///
     /// # Errors
@@ -31,29 +25,6 @@ pub trait Model: Recorded + Default {
 
     /// The fields without a name.
     fn extra(&self) -> &Extra;
-
-    /// The same, to add to them.
-    fn extra_mut(&mut self) -> &mut Extra;
-}
-
-/// The next value of a map, read tolerantly.
-///
-/// # Errors
-/// What makes no sense for the type.
-pub fn next<'de, A: MapAccess<'de>, T: Described>(from: &mut A) -> Result<T, A::Error> {
-    from.next_value().map(|Tolerant(value)| value)
-}
-
-/// Reads the next value of a map into a field. Generated code calls it without `?`, whose types take long to check.
-///
-/// # Errors
-/// What makes no sense for the field.
-pub fn read_field<'de, A: MapAccess<'de>, T: Described>(
-    field: &mut T,
-    from: &mut A,
-) -> Result<bool, A::Error> {
-    *field = next(from)?;
-    Ok(true)
 }
 
 /// Writes fields one after another, until one fails.
@@ -106,47 +77,6 @@ impl<'de> Deserialize<'de> for Name<'de> {
             }
         }
         from.deserialize_str(Text)
-    }
-}
-
-/// Reads a model from an object.
-///
-/// # Errors
-/// What is no object, and what makes no sense for a field.
-pub fn read_model<'de, D: Deserializer<'de>, T: Model>(
-    name: &'static str,
-    from: D,
-) -> Result<T, D::Error> {
-    struct Fields<T>(&'static str, PhantomData<T>);
-    impl<'de, T: Model> Visitor<'de> for Fields<T> {
-        type Value = T;
-
-        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-            write!(f, "struct {}", self.0)
-        }
-
-        fn visit_str<E: de::Error>(self, text: &str) -> Result<T, E> {
-            match T::record().text {
-                Some(field) => read_model(self.0, only(field, text)).map_err(E::custom),
-                None => Err(E::invalid_type(Unexpected::Str(text), &self)),
-            }
-        }
-
-        fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<T, A::Error> {
-            let mut model = T::default();
-            while let Some(Name(name)) = map.next_key()? {
-                if !model.set(&name, &mut map)? {
-                    let value = map.next_value()?;
-                    model.extra_mut().insert(name.into_owned(), value);
-                }
-            }
-            Ok(model)
-        }
-    }
-    let fields = Fields(name, PhantomData);
-    match T::record().text {
-        Some(_) => from.deserialize_any(fields),
-        None => from.deserialize_map(fields),
     }
 }
 

@@ -5,7 +5,7 @@
 //! people see. Callers need to know no more than JSON. In the elements of a list, what is long stands last: whoever looks for a name need not read
 //! all of a machine.
 
-use std::{cell::Cell, fmt};
+use std::fmt;
 
 use serde::{
     Deserialize, Deserializer,
@@ -14,7 +14,7 @@ use serde::{
 use serde_json::{Value, value::RawValue};
 
 use super::{
-    described::{Choices, Record, Type},
+    described::{Choices, Type},
     model::{Name, only},
 };
 use crate::{Error, lenient, redact::MASK};
@@ -328,7 +328,7 @@ impl<'de> Visitor<'de> for Normal<'_> {
             _ => return Err(de::Error::invalid_type(Unexpected::Map, &self)),
         };
         let fields = record.map_or(&[][..], |record| record.fields);
-        let place = |name: &str| record.and_then(|record| place(record, name));
+        let place = |name: &str| record.and_then(|record| record.place(name));
         let out = self.out;
         out.push(b'{');
         let start = out.len();
@@ -367,29 +367,6 @@ impl<'de> Visitor<'de> for Normal<'_> {
         out.push(b'}');
         Ok(true)
     }
-}
-
-/// [`Record::place`], which remembers the names that it has found: a long list has the same few hundred of them thousands of times.
-fn place(record: &'static Record, name: &str) -> Option<usize> {
-    const SLOTS: usize = 1024;
-    thread_local! {
-        static FOUND: [Cell<(usize, usize)>; SLOTS] = const { [const { Cell::new((0, 0)) }; SLOTS] };
-    }
-    let record_at = std::ptr::from_ref(record) as usize;
-    let ends = [name.as_bytes().first(), name.as_bytes().last()];
-    let [first, last] = ends.map(|letter| letter.copied().map_or(0, usize::from));
-    let slot = (record_at / 8 + 37 * name.len() + 5 * first + last) % SLOTS;
-    FOUND.with(|found| {
-        let (of, index) = found[slot].get();
-        if of == record_at && record.fields[index].wire == name {
-            return Some(index);
-        }
-        let index = record.place(name)?;
-        if record.fields[index].wire == name {
-            found[slot].set((record_at, index));
-        }
-        Some(index)
-    })
 }
 
 /// Whether so much may stand there that it is worth going round it.

@@ -1,0 +1,59 @@
+//! Which field of a record a server means by a name. A long list asks that some million times.
+
+use std::borrow::Cow;
+
+use super::Field;
+
+/// Each name that a server may use for a field, with the field's index: a hash table that is at most a quarter full.
+pub struct FieldNames(Vec<Option<(Cow<'static, str>, usize)>>);
+
+impl FieldNames {
+    pub(super) fn of(fields: &'static [Field]) -> Self {
+        let size = (8 * fields.len()).next_power_of_two();
+        let mut names = Self(vec![None; size]);
+        for (index, field) in fields.iter().enumerate() {
+            let other = if field.wire == field.name {
+                Cow::Owned(camel(field.name))
+            } else {
+                Cow::Borrowed(field.wire)
+            };
+            for name in [field.name.into(), other] {
+                let at = names.position(&name);
+                names.0[at].get_or_insert((name, index));
+            }
+        }
+        names
+    }
+
+    pub(super) fn index(&self, name: &str) -> Option<usize> {
+        let (_, index) = self.0[self.position(name)].as_ref()?;
+        Some(*index)
+    }
+
+    /// Where the name stands, or would stand.
+    fn position(&self, name: &str) -> usize {
+        let letter = |at: usize| name.as_bytes().get(at).copied().map_or(0, usize::from);
+        let (length, last) = (name.len(), self.0.len() - 1);
+        let letters = 131 * letter(0) + 17 * letter(length / 2) + letter(length.saturating_sub(1));
+        let mut at = (letters + 37 * (length & last)) & last;
+        while self.0[at].as_ref().is_some_and(|(known, _)| known != name) {
+            at = (at + 1) & last;
+        }
+        at
+    }
+}
+
+/// `min_size` becomes `minSize`.
+fn camel(name: &str) -> String {
+    let mut after_a_word = false;
+    name.chars()
+        .filter_map(|letter| {
+            let capital = std::mem::replace(&mut after_a_word, letter == '_');
+            match letter {
+                '_' => None,
+                _ if capital => Some(letter.to_ascii_uppercase()),
+                _ => Some(letter),
+            }
+        })
+        .collect()
+}

@@ -1,0 +1,243 @@
+//! Reading what servers really send into a [`Slot`]: `null` for empty, `42.0` or `"42"` for a whole number.
+//!
+//! Nothing here depends on the type that is read. Code of their own for each of the 350 models was half of what the clients compile to.
+
+use std::fmt;
+
+use jiff::Timestamp;
+use serde::{
+    Deserialize, Deserializer,
+    de::{self, DeserializeSeed, MapAccess, SeqAccess, Unexpected, Visitor},
+};
+use serde_json::Value;
+
+use super::{
+    Record,
+    model::{Name, only},
+    normal::UNSET_TIME,
+    slot::{Elements, Fields, Optional, Pairs, Readable, Slot},
+};
+use crate::{Error, lenient};
+
+/// Reads a JSON body.
+///
+/// # Errors
+/// [`Decode`](crate::ErrorKind::Decode) names the JSON path.
+pub fn read_answer(body: &[u8], slot: Slot<'_>) -> Result<(), Error> {
+    read_text(body, slot).map_err(|error| lenient::unreadable_body(body, error))
+}
+
+/// Reads element `index` of a list that stands at `path` in the answer.
+///
+/// # Errors
+/// [`Decode`](crate::ErrorKind::Decode), with the element's own path.
+pub fn read_element<T: Readable>(path: &str, index: usize, text: &[u8]) -> Result<T, Error> {
+    fn fill(path: &str, index: usize, text: &[u8], slot: Slot<'_>) -> Result<(), Error> {
+        read_text(text, Present(slot))
+            .map_err(|error| lenient::unreadable_element(path, index, text, error))
+    }
+    let mut element = T::blank();
+    fill(path, index, text, element.slot())?;
+    Ok(element)
+}
+
+/// Reads a model from an object.
+///
+/// # Errors
+/// What is no object, and what makes no sense for a field.
+pub fn read_model<'de, D: Deserializer<'de>, T: Readable>(from: D) -> Result<T, D::Error> {
+    let mut model = T::blank();
+    Present(model.slot()).deserialize(from)?;
+    Ok(model)
+}
+
+fn read_text<'de>(text: &'de [u8], seed: impl DeserializeSeed<'de>) -> serde_json::Result<()> {
+    let mut from = serde_json::Deserializer::from_str(lenient::text(text)?);
+    seed.deserialize(&mut from)?;
+    from.end()
+}
+
+impl<'de> DeserializeSeed<'de> for Slot<'_> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
+        match self {
+            Self::Time(_) | Self::Required(_) => Present(self).deserialize(from).map(drop),
+            Self::Optional(inner) => from.deserialize_option(Maybe::Optional(inner)),
+            slot => from.deserialize_option(Maybe::Empty(slot)),
+        }
+    }
+}
+
+/// What may be `null`.
+enum Maybe<'a> {
+    /// It stays empty then.
+    Empty(Slot<'a>),
+    Optional(&'a mut dyn Optional),
+    /// It is left out then.
+    Element(&'a mut dyn Elements),
+}
+
+impl<'de> DeserializeSeed<'de> for Maybe<'_> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
+        from.deserialize_option(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Maybe<'_> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a value or null")
+    }
+
+    fn visit_none<E>(self) -> Result<(), E> {
+        if let Self::Optional(optional) = self {
+            optional.clear();
+        }
+        Ok(())
+    }
+
+    fn visit_unit<E: de::Error>(self) -> Result<(), E> {
+        self.visit_none()
+    }
+
+    fn visit_some<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
+        match self {
+            Self::Empty(slot) => Present(slot).deserialize(from).map(drop),
+            Self::Element(list) => Present(list.add()).deserialize(from).map(drop),
+            Self::Optional(optional) => {
+                let is_there = match optional.add() {
+                    Slot::Time(time) => optional_time(time, &String::deserialize(from)?)?,
+                    slot => Present(slot).deserialize(from)?,
+                };
+                if !is_there {
+                    optional.clear();
+                }
+                Ok(())
+            }
+        }
+    }
+}
+
+/// A slot for which something other than `null` comes. Reading says whether that was more than `""` for a number.
+struct Present<'a>(Slot<'a>);
+
+impl<'de> DeserializeSeed<'de> for Present<'_> {
+    type Value = bool;
+
+    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<bool, D::Error> {
+        match self.0 {
+            Slot::Boolean(value) => *value = bool::deserialize(from)?,
+            Slot::Text(text) => *text = String::deserialize(from)?,
+            Slot::Integer(integer) => match lenient::optional_integer(from)? {
+                Some(value) if integer.set(value) => {}
+                Some(value) => return Err(de::Error::custom(format!("{value} is out of range"))),
+                None => return Ok(false),
+            },
+            Slot::Number(number) => match lenient::optional_number(from)? {
+                Some(value) => *number = value,
+                None => return Ok(false),
+            },
+            Slot::Time(time) => *time = moment(&String::deserialize(from)?)?,
+            Slot::Json(value) => *value = Value::deserialize(from)?,
+            Slot::Object(object) => *object = Deserialize::deserialize(from)?,
+            Slot::Model(record, fields) if record.text.is_some() => {
+                from.deserialize_any(Model(record, fields))?;
+            }
+            Slot::Model(record, fields) => from.deserialize_map(Model(record, fields))?,
+            Slot::List(list) => from.deserialize_seq(List(list))?,
+            Slot::Map(pairs) => from.deserialize_any(Map(pairs))?,
+            Slot::Optional(inner) => Maybe::Optional(inner).deserialize(from)?,
+            Slot::Other(other) | Slot::Required(other) => {
+                let value = Value::deserialize(from)?;
+                other.set(value).map_err(de::Error::custom)?;
+            }
+        }
+        Ok(true)
+    }
+}
+
+fn moment<E: de::Error>(text: &str) -> Result<Timestamp, E> {
+    lenient::time(text).ok_or_else(|| E::invalid_value(Unexpected::Str(text), &"a time"))
+}
+
+fn optional_time<E: de::Error>(time: &mut Timestamp, text: &str) -> Result<bool, E> {
+    let is_set = !text.is_empty() && !text.starts_with(UNSET_TIME);
+    if is_set {
+        *time = moment(text)?;
+    }
+    Ok(is_set)
+}
+
+struct Model<'a>(&'static Record, &'a mut dyn Fields);
+
+impl<'de> Visitor<'de> for Model<'_> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "struct {}", self.0.name)
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<(), E> {
+        match self.0.text {
+            Some(field) => only(field, text).deserialize_map(self).map_err(E::custom),
+            None => Err(E::invalid_type(Unexpected::Str(text), &self)),
+        }
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
+        let Self(record, fields) = self;
+        while let Some(Name(name)) = map.next_key()? {
+            if let Some(index) = record.place(&name) {
+                map.next_value_seed(fields.field(index))?;
+            } else if let Slot::Object(extra) = fields.field(record.fields.len()) {
+                extra.insert(name.into_owned(), map.next_value()?);
+            }
+        }
+        Ok(())
+    }
+}
+
+struct List<'a>(&'a mut dyn Elements);
+
+impl<'de> Visitor<'de> for List<'_> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a sequence")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<(), A::Error> {
+        while list.next_element_seed(Maybe::Element(self.0))?.is_some() {}
+        self.0.end();
+        Ok(())
+    }
+}
+
+struct Map<'a>(&'a mut dyn Pairs);
+
+impl<'de> Visitor<'de> for Map<'_> {
+    type Value = ();
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("an object")
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<(), E> {
+        if text.is_empty() {
+            Ok(())
+        } else {
+            Err(E::invalid_type(Unexpected::Str(text), &self))
+        }
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
+        while let Some(name) = map.next_key()? {
+            map.next_value_seed(self.0.add(name))?;
+        }
+        Ok(())
+    }
+}
