@@ -1,6 +1,6 @@
 //! Reading what servers really send into a [`Slot`]: `null` for empty, `42.0` or `"42"` for a whole number.
 //!
-//! Nothing here depends on the type that is read. Code of their own for each of the 350 models was half of what the clients compile to.
+//! Nothing here depends on the type that is read. With code of its own for each model, the client of Palette would be more than twice as large.
 
 use std::fmt;
 
@@ -132,6 +132,7 @@ impl<'de> DeserializeSeed<'de> for Present<'_> {
         match self.0 {
             Slot::Boolean(value) => *value = bool::deserialize(from)?,
             Slot::Text(text) => *text = String::deserialize(from)?,
+            Slot::Secret(secret) => *secret = Deserialize::deserialize(from)?,
             Slot::Integer(integer) => match lenient::optional_integer(from)? {
                 Some(value) if integer.set(value) => {}
                 Some(value) => return Err(de::Error::custom(format!("{value} is out of range"))),

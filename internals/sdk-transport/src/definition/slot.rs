@@ -24,6 +24,8 @@ pub enum Slot<'a> {
     Boolean(&'a mut bool),
     /// Text.
     Text(&'a mut String),
+    /// Text that no error repeats.
+    Secret(&'a mut Secret),
     /// Also from `42.0` or `"42"`.
     Integer(&'a mut dyn Integer),
     /// Also from text.
@@ -49,6 +51,7 @@ pub enum Slot<'a> {
 }
 
 /// A whole number of any size.
+#[doc(hidden)]
 pub trait Integer {
     /// False if it is out of range.
     fn set(&mut self, value: i128) -> bool;
@@ -91,6 +94,7 @@ pub trait Optional {
 }
 
 /// What reads itself.
+#[doc(hidden)]
 pub trait FromValue {
     /// Takes the value.
     ///
@@ -134,7 +138,7 @@ readable! {
     Timestamp => Time,
     Value => Json,
     Extra => Object,
-    Secret => Other,
+    Secret => Secret,
 }
 
 impl<T: Readable> Readable for Box<T> {
