@@ -22,6 +22,22 @@ struct Items<'a> {
     listmeta: Option<ListMeta>,
 }
 
+impl<'a> Items<'a> {
+    fn of(body: &'a [u8]) -> Result<Self, Error> {
+        let text = str::from_utf8(body.trim_ascii_start()).unwrap_or_default();
+        if text.starts_with('{')
+            && let Ok(list) = serde_json::from_str(text)
+        {
+            return Ok(list);
+        }
+        // What is no JSON has an error of its own.
+        lenient::decode::<IgnoredAny>(body)?;
+        Err(Error::decode(
+            "the answer cannot be read at items: a list is an object with `items`",
+        ))
+    }
+}
+
 #[derive(Deserialize)]
 struct ListMeta {
     #[serde(default, rename = "continue")]
@@ -33,15 +49,7 @@ pub(crate) fn page<T>(
     body: &[u8],
     mut read: impl FnMut(usize, &[u8]) -> Result<T, Error>,
 ) -> Result<Page<T>, Error> {
-    // What is no JSON has an error of its own.
-    lenient::decode::<IgnoredAny>(body)?;
-    let is_object = body.trim_ascii_start().starts_with(b"{");
-    let list: Items<'_> = is_object
-        .then(|| serde_json::from_slice(body).ok())
-        .flatten()
-        .ok_or_else(|| {
-            Error::decode("the answer cannot be read at items: a list is an object with `items`")
-        })?;
+    let list = Items::of(body)?;
     let items = list.items.unwrap_or_default();
     Ok(Page {
         items: items
