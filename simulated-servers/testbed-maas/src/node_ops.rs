@@ -16,7 +16,7 @@ use super::{node_list, power_type};
 
 /// The node as it is now.
 pub(crate) fn shown(state: &State, at: usize) -> Answer {
-    Ok(Reply::json(&state.shown(at)))
+    Ok(state.show(at))
 }
 
 pub(crate) fn read(state: &mut State, _call: &Call, at: usize) -> Answer {

@@ -219,26 +219,37 @@ impl State {
         }
     }
 
-    /// The answer that lists these nodes. Thousands of them are much text, which is kept for the next time.
+    /// The answer that shows this node.
+    pub(crate) fn show(&self, at: usize) -> Reply {
+        let mut text = Vec::new();
+        self.write(&self.nodes[at], &mut text);
+        Reply::json_text(text)
+    }
+
+    /// The answer that lists these nodes.
     pub(crate) fn list<'s>(&'s self, nodes: impl Iterator<Item = &'s Node>) -> Reply {
-        let changes = self.nodes.changes + self.store.changes;
         let mut list = vec![b'['];
         for node in nodes {
             if list.len() > 1 {
                 list.push(b',');
             }
-            let mut shown = node.shown.borrow_mut();
-            if let Some((_, text)) = shown.as_ref().filter(|(known, _)| *known == changes) {
-                list.extend_from_slice(text);
-                continue;
-            }
-            let start = list.len();
-            // Memory takes every text.
-            let _written = serde_json::to_writer(&mut list, &Shown { state: self, node });
-            *shown = Some((changes, list[start..].into()));
+            self.write(node, &mut list);
         }
         list.push(b']');
         Reply::json_text(list)
+    }
+
+    /// Thousands of nodes are much text, which is kept for the next time.
+    fn write(&self, node: &Node, out: &mut Vec<u8>) {
+        let changes = self.nodes.changes + self.store.changes;
+        let mut shown = node.shown.borrow_mut();
+        if let Some((_, text)) = shown.as_ref().filter(|(known, _)| *known == changes) {
+            return out.extend_from_slice(text);
+        }
+        let start = out.len();
+        // Memory takes every text.
+        let _written = serde_json::to_writer(&mut *out, &Shown { state: self, node });
+        *shown = Some((changes, out[start..].into()));
     }
 
     /// Whether somebody reserved this address, or any node has it or was seen with it.

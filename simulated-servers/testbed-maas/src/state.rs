@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap, HashSet};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use serde_json::{Map, Value, json};
@@ -139,6 +139,17 @@ fn connect_rack(json: &mut Map<String, Value>) {
     }
 }
 
+/// They are read once: a test suite starts hundreds of regions.
+fn recorded_machines() -> Result<Vec<Node>, serde_json::Error> {
+    static READ: Mutex<Vec<Node>> = Mutex::new(Vec::new());
+    let mut read = READ.lock().unwrap_or_else(PoisonError::into_inner);
+    if read.is_empty() {
+        let machines: Vec<Map<String, Value>> = serde_json::from_str(inventory!("machines"))?;
+        read.extend(machines.into_iter().map(recorded::node));
+    }
+    Ok(read.clone())
+}
+
 impl State {
     pub(crate) fn from_inventory(
         now: i64,
@@ -150,11 +161,9 @@ impl State {
         let mut nodes = Nodes::default();
         let region = beginning.region;
         let given = Kind::ALL.map(|kind| (kind, region.list(&format!("{}/", kind.family()))));
-        let is_given = |json: &Map<String, Value>| {
-            let code = json.get("node_type");
-            given
-                .iter()
-                .any(|(kind, nodes)| nodes.is_some() && code == Some(&kind.code().into()))
+        let is_given = |node: &Node| {
+            let mut given = given.iter();
+            given.any(|(kind, nodes)| nodes.is_some() && *kind == node.kind)
         };
         // Machines of other regions may have the names of those that fail in the recorded one.
         let is_recorded = !given.iter().any(|(_, nodes)| nodes.is_some());
@@ -167,20 +176,21 @@ impl State {
                 objects.insert(path.to_owned(), list.collect());
             }
         }
-        for text in [inventory!("machines"), inventory!("other_nodes")] {
-            let recorded = serde_json::from_str::<Vec<Map<String, Value>>>(text)?;
-            for mut json in recorded.into_iter().filter(|json| !is_given(json)) {
-                let code = Some(&Value::from(Kind::RackController.code()));
-                if beginning.healthy && json.get("node_type") == code {
-                    connect_rack(&mut json);
-                }
-                let mut node = recorded::node(json);
-                node.quirk = match beginning.healthy {
-                    true => Quirk::None,
-                    false => Quirk::of(node.hostname()),
-                };
-                nodes.push(node);
+        let mut recorded = recorded_machines()?;
+        for mut json in serde_json::from_str::<Vec<Map<String, Value>>>(inventory!("other_nodes"))?
+        {
+            let code = Some(&Value::from(Kind::RackController.code()));
+            if beginning.healthy && json.get("node_type") == code {
+                connect_rack(&mut json);
             }
+            recorded.push(recorded::node(json));
+        }
+        for mut node in recorded.into_iter().filter(|node| !is_given(node)) {
+            node.quirk = match beginning.healthy {
+                true => Quirk::None,
+                false => Quirk::of(node.hostname()),
+            };
+            nodes.push(node);
         }
         for (kind, list) in given {
             let blank = blank(kind);

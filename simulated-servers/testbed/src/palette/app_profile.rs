@@ -93,7 +93,7 @@ pub(crate) fn manifest(state: &State, call: &Call) -> Answer {
 
 /// `POST /v1/dashboard/appProfiles`
 pub(crate) fn search(state: &State, call: &Call) -> Answer {
-    let mut page = call.cut(&object::listed(state, "appprofile", call))?;
+    let mut page = call.cut(object::listed(state, "appprofile", call))?;
     page["appProfiles"] = page["items"].take();
     call.shaped(state, &page)
 }

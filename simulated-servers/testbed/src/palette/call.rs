@@ -65,7 +65,7 @@ impl Call {
             sort(&mut items, order)?;
         }
         if self.operation.has_pages() {
-            return self.shaped(state, &self.cut(&items)?);
+            return self.shaped(state, &self.cut(items)?);
         }
         self.shaped(
             state,
@@ -79,7 +79,7 @@ impl Call {
         if let Some(order) = self.query("orderBy") {
             sort(&mut items, order)?;
         }
-        Ok(Reply::ok(self.cut(&items)?))
+        Ok(Reply::ok(self.cut(items)?))
     }
 
     /// Those items that fit `filters`.
@@ -100,7 +100,7 @@ impl Call {
     }
 
     /// `{items, listmeta}` of the page that was asked for.
-    pub(crate) fn cut(&self, items: &[Value]) -> Result<Value, Refusal> {
+    pub(crate) fn cut(&self, items: Vec<Value>) -> Result<Value, Refusal> {
         let number = |name: &str| {
             self.query(name)
                 .and_then(|value| value.parse::<usize>().ok())
@@ -116,17 +116,20 @@ impl Call {
                 .ok_or_else(|| Refusal::invalid("continue: this token was not given out here"))?,
             None => number("offset").unwrap_or(0),
         };
-        let page: Vec<Value> = items.iter().skip(start).take(limit).cloned().collect();
+        let count = items.len();
+        let page: Vec<Value> = items.into_iter().skip(start).take(limit).collect();
         let end = start + page.len();
-        let more = if end < items.len() {
+        let more = if end < count {
             format!("after-{end}")
         } else {
             String::new()
         };
-        Ok(serde_json::json!({
-            "items": page,
-            "listmeta": {"continue": more, "count": items.len(), "limit": limit, "offset": start},
-        }))
+        let mut list = serde_json::json!({
+            "listmeta": {"continue": more, "count": count, "limit": limit, "offset": start},
+        });
+        // `json!` would copy them.
+        list["items"] = page.into();
+        Ok(list)
     }
 }
 

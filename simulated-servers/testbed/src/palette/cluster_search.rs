@@ -211,7 +211,7 @@ pub(crate) fn search(state: &State, call: &Call) -> Answer {
         .into_iter()
         .map(|cluster| summary(state, cluster))
         .collect();
-    Ok(Reply::ok(call.cut(&found)?))
+    Ok(Reply::ok(call.cut(found)?))
 }
 
 /// `GET /v1/dashboard/spectroclusters/repaveStatus`
@@ -226,7 +226,7 @@ pub(crate) fn by_repave(state: &State, call: &Call) -> Answer {
         })
         .map(|cluster| summary(state, cluster))
         .collect();
-    Ok(Reply::ok(call.cut(&found)?))
+    Ok(Reply::ok(call.cut(found)?))
 }
 
 /// `GET /v1/dashboard/spectroclusters/metadata`

@@ -340,7 +340,7 @@ pub(crate) fn list(state: &State, call: &Call) -> Answer {
 
 /// `POST /v1/dashboard/pcgs/search`
 pub(crate) fn search(state: &State, call: &Call) -> Answer {
-    Ok(Reply::ok(call.cut(&state.gateways_json())?))
+    Ok(Reply::ok(call.cut(state.gateways_json())?))
 }
 
 /// `GET /v1/overlords/{uid}`

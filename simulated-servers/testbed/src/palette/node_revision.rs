@@ -1,5 +1,8 @@
 //! What nodes are made from: the packs of the operating system and of Kubernetes. If that changes, nodes are replaced.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 
 use super::pack::Pack;
@@ -19,7 +22,29 @@ pub(crate) struct NodeRevision {
     pub(crate) workers: String,
 }
 
+/// Whether a pack is that of Kubernetes, its name with its tag, and its values.
+type Written = (bool, String, String);
+
+const MOST_KNOWN: usize = 100;
+
+thread_local! {
+    /// Each look at a pool or a gateway asks for the same few.
+    static KNOWN: RefCell<BTreeMap<Written, NodeRevision>> = RefCell::default();
+}
+
 impl NodeRevision {
+    fn of_pack((is_kubernetes, pack, written): &Written) -> Self {
+        let values = yaml::read(written).unwrap_or_else(|| written.as_str().into());
+        let made_from = |values: &Value| digest(&format!("{pack}:{values}"));
+        Self {
+            control_plane: made_from(&values),
+            workers: match is_kubernetes {
+                true => made_from(&without_control_plane(values)),
+                false => made_from(&values),
+            },
+        }
+    }
+
     pub(crate) fn of(&self, is_control_plane: bool) -> &str {
         match is_control_plane {
             true => &self.control_plane,
@@ -46,20 +71,15 @@ impl Profile {
         let Some(pack) = self.layer(layer) else {
             return NodeRevision::default();
         };
+        let Pack { name, tag, .. } = pack;
         let written = self.with_variables(&pack.values);
-        let values = yaml::read(&written).unwrap_or_else(|| written.into());
-        let of_workers = match layer {
-            "k8s" => without_control_plane(values.clone()),
-            _ => values.clone(),
-        };
-        let made_from = |values: &Value| {
-            let Pack { name, tag, .. } = pack;
-            digest(&format!("{name}:{tag}:{values}"))
-        };
-        NodeRevision {
-            control_plane: made_from(&values),
-            workers: made_from(&of_workers),
-        }
+        KNOWN.with_borrow_mut(|known| {
+            if known.len() > MOST_KNOWN {
+                known.clear();
+            }
+            let known = known.entry((layer == "k8s", format!("{name}:{tag}"), written));
+            known.or_insert_with_key(NodeRevision::of_pack).clone()
+        })
     }
 
     /// The text with the values of variables in the places of `{{.spectro.var.NAME}}`.

@@ -221,10 +221,9 @@ pub(super) fn shape(
                     _ => Value::Object(fields),
                 };
             };
-            let mut full = value.clone();
-            if let Some(uid) = value.as_str().filter(|_| known.contains_key("uid")) {
-                full = serde_json::json!({"uid": uid, "name": name_of(uid)});
-            }
+            let uid = value.as_str().filter(|_| known.contains_key("uid"));
+            let named = uid.map(|uid| serde_json::json!({"uid": uid, "name": name_of(uid)}));
+            let full = named.as_ref().unwrap_or(value);
             let required = schema["required"].as_array().into_iter().flatten();
             let required: Vec<&str> = required.filter_map(Value::as_str).collect();
             let is_there = |name: &str, schema: &Value| {

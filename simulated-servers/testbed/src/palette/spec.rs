@@ -51,6 +51,8 @@ pub(crate) fn not_simulated() -> impl Iterator<Item = (&'static str, &'static st
 #[derive(Default)]
 pub(crate) struct Spec {
     operations: Vec<Operation>,
+    /// Their indices by the [`outline`] of their paths.
+    by_outline: BTreeMap<(usize, String), Vec<usize>>,
     definitions: Definitions,
 }
 
@@ -62,8 +64,6 @@ pub(crate) struct Operation {
     pub(crate) method: &'static str,
     /// The path with its parameters in braces.
     pub(crate) template: String,
-    /// What stands before the first of them: most operations are ruled out by it, before anything is taken apart.
-    beginning: String,
     path_parameters: Vec<Parameter>,
     query: Vec<Parameter>,
     body: Option<Value>,
@@ -126,8 +126,14 @@ impl Spec {
             Value::Object(definitions) => definitions,
             _ => Definitions::default(),
         };
+        let mut by_outline = BTreeMap::<_, Vec<usize>>::new();
+        for (at, operation) in operations.iter().enumerate() {
+            let similar = by_outline.entry(outline(&operation.template));
+            similar.or_default().push(at);
+        }
         Self {
             operations,
+            by_outline,
             definitions,
         }
     }
@@ -150,10 +156,8 @@ impl Spec {
     pub(crate) fn route(&self, method: &str, path: &str) -> Route<'_> {
         let mut best: Option<(Vec<bool>, &Operation, BTreeMap<String, String>)> = None;
         let mut others = Vec::new();
-        for operation in &self.operations {
-            if !path.starts_with(&*operation.beginning) {
-                continue;
-            }
+        for &at in self.by_outline.get(&outline(path)).into_iter().flatten() {
+            let operation = &self.operations[at];
             let Some((literal, parameters)) = fits(&operation.template, path) else {
                 continue;
             };
@@ -242,8 +246,18 @@ fn texts(wrong: Vec<Violation>) -> Vec<String> {
     wrong.into_iter().map(|violation| violation.text).collect()
 }
 
+/// What a path has in common with the templates that it fits: the number of its segments, and the one behind the version.
+fn outline(path: &str) -> (usize, String) {
+    let segments: Vec<&str> = path.split('/').collect();
+    let noun = segments.get(2).copied().unwrap_or_default();
+    (segments.len(), noun.to_owned())
+}
+
 /// Whether a path fits a template: for each segment if it was compared letter by letter, and the parameters.
 pub(crate) fn fits(template: &str, path: &str) -> Option<(Vec<bool>, BTreeMap<String, String>)> {
+    if !path.ends_with(template.rsplit('}').next()?) {
+        return None;
+    }
     let (mut template, mut path) = (template.split('/'), path.split('/'));
     let (mut literal, mut parameters) = (Vec::new(), BTreeMap::new());
     loop {
@@ -308,7 +322,6 @@ impl Operation {
                 .to_owned(),
             method,
             template: template.to_owned(),
-            beginning: template.split('{').next().unwrap_or_default().to_owned(),
             path_parameters: of("path"),
             query: of("query"),
             takes_form: parameters
