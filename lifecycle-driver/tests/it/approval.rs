@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, UpdateOptions};
 use serde_json::json;
+use testbed::Testbed;
 
-use crate::common::{Bench, bench, changes, document, driver, told};
+use crate::common::{Bench, bench, bench_of, changes, document, driver, told};
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";
@@ -92,9 +93,9 @@ async fn no_node_is_replaced_without_an_approval() {
 /// After each event of an approved change with several steps, a call that took over from there would need no second approval.
 #[tokio::test(flavor = "multi_thread")]
 async fn what_an_approved_run_has_left_needs_no_second_approval() {
-    let bench = bench().await;
-    let mut document = small();
     // Where machines are scarce, whoever goes on in the middle finds none to spare.
+    let bench = bench_of(Testbed::builder().healthy(true).machines(60)).await;
+    let mut document = small();
     document.workers[0].machines = document.control_plane.machines.clone();
     let mut canary = document.workers[0].clone();
     canary.name = "canary".to_owned();
@@ -115,7 +116,7 @@ async fn what_an_approved_run_has_left_needs_no_second_approval() {
     let other = driver(&bench.testbed, &key, &bench.testbed.palette_api_key());
     let mut apply = bench.driver.apply(&wanted, &approved);
     let (mut before_it, mut after_it) = (0, 0);
-    while let Some(event) = apply.next().await {
+    while after_it < 25 && apply.next().await.is_some() {
         // Until something is sent, nothing is approved.
         let is_begun = changes(&bench.testbed).len() > sent;
         let preview = other.preview(&wanted).await.unwrap();
@@ -125,10 +126,6 @@ async fn what_an_approved_run_has_left_needs_no_second_approval() {
         } else {
             &mut before_it
         }) += 1;
-        // All of the first turn is sent. It may now wait for a machine, and tell nothing more.
-        if event.to_string().contains("waiting until edge-lab") {
-            break;
-        }
     }
     drop(apply);
     assert!(before_it > 0 && after_it > 10, "{before_it}, {after_it}");

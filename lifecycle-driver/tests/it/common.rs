@@ -9,7 +9,7 @@ use lifecycle_core::spec::tree::Positions;
 use lifecycle_driver::document::read_cluster;
 use lifecycle_driver::{Driver, EventKind, NodeSeen, Operation, WatchOptions};
 use sdk_transport::{Clock, Error};
-use testbed::{SeenRequest, Testbed};
+use testbed::{SeenRequest, Testbed, TestbedBuilder};
 
 pub(crate) const EXAMPLE: &str = include_str!("../../../examples/cluster.yaml");
 
@@ -20,12 +20,11 @@ pub(crate) struct Bench {
 
 /// Fast enough that a deployment passes in a blink.
 pub(crate) async fn bench() -> Bench {
-    let testbed = Testbed::builder()
-        .speed(1500.0)
-        .seed(5)
-        .start()
-        .await
-        .unwrap();
+    bench_of(Testbed::builder()).await
+}
+
+pub(crate) async fn bench_of(builder: TestbedBuilder) -> Bench {
+    let testbed = builder.speed(1500.0).seed(5).start().await.unwrap();
     let key = testbed.maas_api_key().to_owned();
     let palette = testbed.palette_api_key();
     let driver = driver(&testbed, &key, &palette);

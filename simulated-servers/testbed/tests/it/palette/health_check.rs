@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use reqwest::Method;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::console::{Console, pool};
 
@@ -47,10 +47,16 @@ async fn silent_workers_are_replaced_when_their_time_is_over() {
 
     let silence = "unhealthyConditions: [{type: Ready, status: 'False', timeout: 5m}, {type: Ready, status: Unknown, timeout: 1h30m}]";
     for (own, minutes, is_kept) in [
-        (silence, 60, true),
+        (silence, 89, true),
+        (silence, 91, false),
+        // One of two workers is silent.
         ("maxUnhealthy: 0", 60, true),
+        ("maxUnhealthy: 1", 11, false),
+        ("maxUnhealthy: 2", 11, false),
         ("maxUnhealthy: 40%", 60, true),
+        ("maxUnhealthy: 50%", 11, false),
         ("nodeStartupTimeout: 1m", 9, true),
+        ("nodeStartupTimeout: 20m", 11, false),
         ("", 11, false),
     ] {
         let mut body = pool("workers", 2, false);
@@ -59,14 +65,11 @@ async fn silent_workers_are_replaced_when_their_time_is_over() {
         console.done(Method::PUT, &path, Some(body)).await;
         let survives = survives(&console, &config, minutes).await;
         assert_eq!(survives, is_kept, "{own}");
-    }
-    clock.resume();
-    let is_complete = async |console: &Console| {
+
+        // Another worker joins in place of one that went.
+        clock.advance(Duration::from_secs(3600)).await;
         let workers = console.machines(&config, "workers").await;
-        let is_running = |it: &Value| it["status"]["instanceState"] == "Running";
-        workers.len() == 2 && workers.iter().all(is_running)
-    };
-    console
-        .until("another worker has joined", is_complete)
-        .await;
+        let states = workers.iter().map(|it| &it["status"]["instanceState"]);
+        assert_eq!(states.collect::<Vec<_>>(), ["Running"; 2], "{own}");
+    }
 }
