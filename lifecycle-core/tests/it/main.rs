@@ -31,3 +31,6 @@ mod stored_revisions;
 mod update_order;
 mod validate;
 mod waiting;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -51,3 +51,6 @@ mod spelling;
 mod time_limit;
 mod vendor;
 mod vm_hosts;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -14,6 +14,9 @@ use palette_client::{ProfileOptions, ProfilesOptions};
 use recording::{Counts, Course, Outline, Recording, Start, What};
 use stage::{APART_MS, Stage};
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Makes the change that a recording is about, and lets it be carried out.
 async fn play(stage: &mut Stage, file: &str, start: &Start) {
     let change = recorded(file, start);

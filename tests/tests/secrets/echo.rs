@@ -176,15 +176,15 @@ fn strings(value: &Value, told: &mut String) {
 }
 
 fn unicode(json: &str, escape: impl Fn(char) -> bool) -> String {
-    json.chars()
-        .map(|c| {
-            if escape(c) {
-                format!("\\u{:04x}", u32::from(c))
-            } else {
-                c.to_string()
-            }
-        })
-        .collect()
+    let mut text = String::with_capacity(json.len());
+    for c in json.chars() {
+        if escape(c) {
+            text += &format!("\\u{:04x}", u32::from(c));
+        } else {
+            text.push(c);
+        }
+    }
+    text
 }
 
 fn write(body: Body, told: &str, values: &str) -> String {

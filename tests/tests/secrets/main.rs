@@ -17,6 +17,9 @@ use jiff::Timestamp;
 use sdk_transport::Clock;
 use shown::Traces;
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// It stands in every secret here. Letters and digits alone: nothing that escapes text changes it.
 const MARK: &str = "Zq7MarkK4w";
 

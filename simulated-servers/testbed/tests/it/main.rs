@@ -26,3 +26,6 @@ mod states;
 mod subnets;
 mod users;
 mod vm_hosts;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
