@@ -11,5 +11,6 @@ esac
 # Large ones in which tests spend little time.
 case ${CARGO_PKG_NAME:-} in
     syn | napi* | pyo3* | jsonschema* | *regex* | num-* | zerocopy | axum* | h2) exec "$@" ;;
+    aho-corasick | cargo_metadata | cc | encoding_rs | indicatif | insta | rcgen | referencing | rustix | rustls* | similar | tiny_http) exec "$@" ;;
 esac
 exec "$@" '-Cpasses=cgscc(inline,function(sroa,instsimplify,simplifycfg,memcpyopt))' '-Cllvm-args=-inline-threshold=30 -inlinehint-threshold=100'
