@@ -5,10 +5,10 @@ use serde_json::{Value, json};
 
 use crate::pools::VIRTUAL;
 
-/// A field of a part of a document, and its place below `spec.template.spec` of an object, such as `deletion/nodeDeletionTimeoutSeconds`.
+/// A field of a part of a document, and its place in an object, with slashes if it lies deeper.
 type Row = (&'static str, &'static str);
 
-/// Of `machines` of a pool, in the MaasMachineTemplate.
+/// Of `machines` of a pool, below `spec.template.spec` of the MaasMachineTemplate.
 pub(crate) const OF_MACHINES: &[Row] = &[
     ("resource_pool", "resourcePool"),
     ("min_cpu", "minCPU"),
@@ -16,11 +16,14 @@ pub(crate) const OF_MACHINES: &[Row] = &[
     ("tags", "tags"),
 ];
 
-/// Of a pool itself, in the MaasMachineTemplate.
+/// Of a pool itself, in the same place.
 pub(crate) const OF_POOLS: &[Row] = &[("in_memory", "deployInMemory")];
 
-/// Of a worker pool, in what a MachineDeployment says of its machines.
-pub(crate) const OF_WORKERS: &[Row] = &[("node_repave_interval_s", "minReadySeconds")];
+/// Of a worker pool, anywhere in its MachineDeployments.
+pub(crate) const OF_WORKERS: &[Row] = &[(
+    "node_repave_interval_s",
+    "spec/template/spec/minReadySeconds",
+)];
 
 /// Gives an object what a part of a document says. A document leaves defaults out, and so does the object.
 pub(crate) fn write(part: &impl Serialize, rows: &[Row], object: &mut Value) {
@@ -43,7 +46,7 @@ pub(crate) fn read(object: &Value, rows: &[Row], part: &mut Value) {
     }
 }
 
-/// What a document calls the field of a pool that machine templates or MachineDeployments have at this place, or above it.
+/// What a document calls the field of a pool that stands at this place or above it: of a MachineDeployment, or of the machine in a template.
 #[must_use]
 pub fn name_in_document(place: &str) -> Option<&'static str> {
     let rows = OF_MACHINES.iter().chain(OF_POOLS).chain(OF_WORKERS);

@@ -104,7 +104,7 @@ pub(crate) fn workers(
     let group = |zone: Option<&str>, size: u32, bounds: Option<(u32, u32)>| {
         let mut parts = vec![document.name.as_str(), &pool.name];
         parts.extend(zone);
-        let mut machine = fields([
+        let machine = fields([
             ("clusterName", Some(json!(document.name))),
             ("version", version(document)),
             ("failureDomain", zone.map(|zone| json!(zone))),
@@ -121,7 +121,6 @@ pub(crate) fn workers(
                 deletion(pool.on_drain_deadline, pool.drain_deadline_s),
             ),
         ]);
-        passed_on::write(pool, passed_on::OF_WORKERS, &mut machine);
         let spec = fields([
             ("clusterName", Some(json!(document.name))),
             // An autoscaler's number is not set back by the next `kubectl apply`.
@@ -144,6 +143,7 @@ pub(crate) fn workers(
             annotations.insert(MAX_SIZE.to_owned(), json!(most.to_string()));
             group["metadata"]["annotations"] = annotations.into();
         }
+        passed_on::write(pool, passed_on::OF_WORKERS, &mut group);
         group
     };
     let groups: Vec<Value> = if zones.is_empty() {

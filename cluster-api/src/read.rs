@@ -372,7 +372,7 @@ impl<'v> Read<'v> {
             ),
             ("taints", registration.get("taints").cloned()),
         ]);
-        passed_on::read(machine, passed_on::OF_WORKERS, &mut fields);
+        passed_on::read(first.deployment, passed_on::OF_WORKERS, &mut fields);
         of_template(first.machines, &mut fields);
         rollout(
             &mut fields,

@@ -32,7 +32,7 @@ impl Pair {
 }
 
 /// Where fields of pools stand in objects, beside those that Cluster API only calls otherwise.
-const FIELDS: [(&str, &str); 12] = [
+const FIELDS: &[(&str, &str)] = &[
     ("/spec/replicas", "size"),
     ("/spec/version", "kubernetes_version"),
     ("/spec/template/spec/version", "kubernetes_version"),
@@ -55,10 +55,10 @@ const OF_KUBEADM: &str = "settings of kubeadm";
 
 /// The field of a pool that stands at a place of its objects.
 fn field_at(place: &str) -> Option<&'static str> {
-    let mut machines = ["/template/", "/spec/template/spec/"].iter();
-    let passed_on = machines.find_map(|machine| name_in_document(place.strip_prefix(machine)?));
-    let other = FIELDS.iter().find(|(start, _)| place.starts_with(start));
-    passed_on.or(other.map(|(_, field)| *field))
+    let within = place.strip_prefix("/template/").or(place.strip_prefix('/'));
+    let others = FIELDS.iter().filter(|(start, _)| place.starts_with(start));
+    let other = others.max_by_key(|(start, _)| start.len());
+    name_in_document(within?).or(other.map(|(_, field)| *field))
 }
 
 /// Whether Cluster API makes new machines for another value of a field.

@@ -96,7 +96,10 @@ async fn settled(back_end: &impl BackEnd, wanted: &ClusterDocument) -> Result<()
 
 /// What the preview says is what the table of fields says.
 fn as_expected<B: BackEnd>(edit: &Edit, preview: &ClusterPreview) -> Result<(), String> {
-    let field = Field::of_cluster(&edit.field.replace('*', "0")).unwrap();
+    let place = edit.field.replace('*', "0");
+    let field = Field::of_cluster(&place).unwrap();
+    let is_passed_on =
+        matches!(field.edit, lifecycle_driver::Edit::CarriedOut) && !edit.is_of_palette();
     let expected = match (edit.expected, field.edit) {
         // What only Palette has is left out.
         (Expected::Refused | Expected::Nothing, _)
@@ -108,6 +111,7 @@ fn as_expected<B: BackEnd>(edit: &Edit, preview: &ClusterPreview) -> Result<(), 
         (Expected::Nothing, _) => "nothing",
         // The table has one answer to edits, that of Palette.
         _ if B::MANAGED_BY != ManagedBy::Palette => match field.replaces(B::MANAGED_BY) {
+            Replaces::Nothing if is_passed_on => "something",
             Replaces::Nothing => return Ok(()),
             // Pools that come and go replace none, and those that skip updates only what they have missed.
             _ if ["/workers/*/name", "/workers/*/skip_update"].contains(&edit.field) => {
@@ -123,6 +127,10 @@ fn as_expected<B: BackEnd>(edit: &Edit, preview: &ClusterPreview) -> Result<(), 
         "a refusal" => !preview.feasible,
         "nothing" => preview.feasible && preview.changes.is_empty(),
         "a change" => preview.feasible && !preview.changes.is_empty(),
+        "something" => {
+            let is_told = preview.warnings.iter().any(|it| it.path == place);
+            is_told || !preview.feasible || !preview.changes.is_empty()
+        }
         _ => preview.feasible && !preview.replaces.is_empty(),
     };
     match is_right {
