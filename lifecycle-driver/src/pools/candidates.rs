@@ -17,6 +17,7 @@ use super::kept_disks::{Keeps, choose};
 use super::marks::{self, LEAVING, REMOVED, REVISION};
 use super::members;
 use super::seen::Seen;
+use super::template::deployment;
 
 /// So long images and free addresses are taken for what they were.
 const FACTS_FOR_MS: Millis = 300_000;
@@ -24,41 +25,44 @@ const FACTS_FOR_MS: Millis = 300_000;
 /// A pool, with what free machines are compared with.
 struct Wanted<'a> {
     pool: &'a MachinePool,
+    deployment: DeployOptions,
+    /// The index of the first pool with that deployment.
+    like: usize,
     /// The tag of its own machines.
     tag: String,
     /// What that tag says, if disks are kept.
     comment: Option<String>,
 }
 
-/// What MAAS says of deployments of a machine, by image: many pools want the same one.
+/// What MAAS says of deployments of a machine: many pools want the same one.
 struct Deployable<'a> {
     machine: &'a Machine,
     facts: Option<&'a DeployFacts>,
-    known: BTreeMap<&'a str, Option<String>>,
+    known: BTreeMap<usize, Option<String>>,
 }
 
-impl<'a> Deployable<'a> {
+impl Deployable<'_> {
     /// Why MAAS would refuse it. That there is no such image at all is said elsewhere.
-    fn refusal(&mut self, image: &'a str) -> Option<String> {
-        let facts = self.facts.filter(|facts| facts.has_image(image))?;
+    fn refusal(&mut self, wanted: &Wanted<'_>) -> Option<String> {
+        let facts = self.facts.filter(|it| it.has_image(&wanted.pool.image))?;
         let check = || {
-            let check = facts.check(self.machine, &DeployOptions::new().distro_series(image));
+            let check = facts.check(self.machine, &wanted.deployment);
             let fatal = check.problems.into_iter().filter(|problem| problem.fatal);
             let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
             (!fatal.is_empty()).then(|| fatal.join("; "))
         };
-        self.known.entry(image).or_insert_with(check).clone()
+        self.known.entry(wanted.like).or_insert_with(check).clone()
     }
 }
 
-impl<'a> Wanted<'a> {
+impl Wanted<'_> {
     /// Why a free machine is not for this pool.
-    fn refusal(&self, deployable: &mut Deployable<'a>) -> Option<String> {
+    fn refusal(&self, deployable: &mut Deployable<'_>) -> Option<String> {
         let machine = deployable.machine;
         if let Some(other) = reserved_by(&machine.tag_names, &[&self.tag]) {
             return Some(format!("reserved for another pool by the tag {other}"));
         }
-        if let Some(refusal) = deployable.refusal(&self.pool.image) {
+        if let Some(refusal) = deployable.refusal(self) {
             return Some(refusal);
         }
         let keeps = Keeps {
@@ -99,7 +103,7 @@ impl PoolDriver {
             let now = DeployFacts::gather(&self.maas, free.iter().copied()).await?;
             *facts = Some((seen.at_ms, now));
         }
-        let mut wanted = Vec::with_capacity(document.pools.len());
+        let mut wanted: Vec<Wanted<'_>> = Vec::with_capacity(document.pools.len());
         for pool in &document.pools {
             let tag = marks::pool_tag(&document.name, &pool.name);
             let comment = if is_short && !pool.keep_disks.is_empty() {
@@ -107,7 +111,18 @@ impl PoolDriver {
             } else {
                 None
             };
-            wanted.push(Wanted { pool, tag, comment });
+            let deployment = deployment(pool);
+            let like = wanted
+                .iter()
+                .take_while(|it| it.deployment != deployment)
+                .count();
+            wanted.push(Wanted {
+                pool,
+                deployment,
+                like,
+                tag,
+                comment,
+            });
         }
         let facts = facts.as_ref().map(|(_, facts)| facts);
         kept.candidates.unfit = leave_out(&wanted, &free, facts, world);

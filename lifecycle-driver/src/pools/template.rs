@@ -27,18 +27,23 @@ impl Deref for Template {
 
 impl Template {
     pub(super) fn deployment(&self) -> DeployOptions {
-        let mut options = DeployOptions::new().distro_series(&self.image);
-        if self.in_memory {
-            options = options.ephemeral(true);
-        }
         match &self.user_data {
-            Some(text) => options.user_data(text.as_str()),
-            None => options,
+            Some(text) => deployment(self).user_data(text.as_str()),
+            None => deployment(self),
         }
     }
 }
 
-/// The way back from [`Template::deployment`]: the fields of a pool, as far as a machine shows them.
+/// What MAAS is told of a pool. Free machines are checked against the same.
+pub(super) fn deployment(pool: &MachinePool) -> DeployOptions {
+    let mut options = DeployOptions::new().distro_series(&pool.image);
+    if pool.in_memory {
+        options = options.ephemeral(true);
+    }
+    options
+}
+
+/// The way back from [`deployment`]: the fields of a pool, as far as a machine shows them.
 pub(super) fn deployed_with(machine: &Machine) -> Value {
     json!({
         "image": format!("{}/{}", machine.osystem, machine.distro_series),

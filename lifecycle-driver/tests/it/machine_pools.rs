@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use lifecycle_driver::WatchOptions;
 use lifecycle_driver::pools::{PoolDriver, PoolsFile};
-use maas_client::{Client, CreateResourcePool, MachineFilter, NodeStatus};
+use maas_client::{Client, CreateResourcePool, MachineFilter, NodeStatus, StorageLayout};
 use sdk_transport::{Clock, ErrorKind};
 use testbed::Testbed;
 
@@ -215,6 +215,26 @@ async fn what_cannot_be_is_said_before_anything_is_taken() {
     let wrong = "schema_version: 1\nname: lab\npools: [{name: a, size: 1, imgae: x}]\n";
     let error = PoolsFile::parse(wrong, "pools.yaml").unwrap_err();
     assert!(error.to_string().contains("image"), "{error}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn machines_that_run_from_memory_need_no_storage_layout() {
+    let (_testbed, driver, client) = region().await;
+    let free = MachineFilter::new().status([NodeStatus::Ready]);
+    for machine in client.machines().list(&free).await.unwrap() {
+        let (machine, options) = (client.machine(&machine), Default::default());
+        let blank = machine.set_storage_layout(StorageLayout::Blank, &options);
+        blank.await.unwrap();
+    }
+    let mut file = pools(1, "a: 1");
+    let mut diskless = file.document.pools[0].clone();
+    (diskless.name, diskless.in_memory) = ("diskless".to_owned(), true);
+    file.document.pools.push(diskless);
+    assert_eq!(driver.apply(&file).await.unwrap_err().code(), "E_CAPACITY");
+
+    file.document.pools[0].size = 0;
+    driver.apply(&file).await.unwrap();
+    assert_eq!(held(&client).await.len(), 1);
 }
 
 /// cloud-init leaves all of a text out for one mistake in its YAML: nobody could log in.
