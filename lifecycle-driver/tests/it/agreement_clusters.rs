@@ -10,7 +10,7 @@ use sdk_transport::Error;
 
 use crate::agreement::try_each;
 use crate::cluster_api_approval::edge;
-use crate::common::{Bench, bench, changes, document};
+use crate::common::{Bench, bench, changes, created, document};
 use crate::management_server::Management;
 
 const KEY: &str =
@@ -98,7 +98,7 @@ async fn a_cluster_keeps_what_came_meanwhile() {
 async fn a_change_that_was_stopped_goes_on_with_its_agreement() {
     let bench = bench().await;
     let options = ApplyOptions::new();
-    bench.driver.apply(&small(), &options).await.unwrap();
+    created(&bench, &small()).await;
     let before = nodes(&bench).await;
     let mut wanted = small();
     wanted.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
@@ -126,7 +126,7 @@ async fn a_change_that_was_stopped_goes_on_with_its_agreement() {
 async fn a_node_that_comes_during_a_change_stays() {
     let bench = bench().await;
     let options = ApplyOptions::new();
-    bench.driver.apply(&small(), &options).await.unwrap();
+    created(&bench, &small()).await;
     let mut wanted = small();
     wanted.ssh_keys.push(KEY.to_owned());
     let plan = agreement(&bench, &wanted).await;
@@ -272,7 +272,7 @@ fn check(plan: &Agreement, before: &Look, after: &Look, outcome: &Result<(), Err
 fn palette_is_asked_for_nothing_else() {
     try_each(4, cases(), async |(mine, theirs, is_anew)| {
         let (bench, approved) = (bench().await, ApplyOptions::new().approve_repave(true));
-        bench.driver.apply(&small(), &approved).await.unwrap();
+        created(&bench, &small()).await;
         let wanted = mine.of(small());
         let plan = agreement(&bench, &wanted).await;
         if is_anew {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::{Bench, EXAMPLE, bench, changes, document, told};
+use crate::common::{Bench, EXAMPLE, bench, changes, created, document, told};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::document::{read_checked_gateway, read_cluster, write};
 use lifecycle_driver::{
@@ -11,11 +11,6 @@ use lifecycle_driver::{
 };
 use palette_client::NodePoolOptions;
 use sdk_transport::ErrorKind;
-
-async fn created(bench: &Bench, document: &ClusterDocument) {
-    let applied = bench.driver.apply(document, &ApplyOptions::new()).await;
-    assert!(applied.unwrap().is_new);
-}
 
 fn upgraded(document: &ClusterDocument) -> ClusterDocument {
     let mut next = document.clone();

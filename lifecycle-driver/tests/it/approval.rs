@@ -7,7 +7,7 @@ use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, UpdateOptions};
 use serde_json::json;
 use testbed::Testbed;
 
-use crate::common::{Bench, bench, bench_of, changes, document, driver, told};
+use crate::common::{Bench, bench, bench_of, changes, created, document, driver, told};
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";
@@ -101,8 +101,7 @@ async fn what_an_approved_run_has_left_needs_no_second_approval() {
     canary.name = "canary".to_owned();
     document.workers.push(canary);
     document.update_order = vec!["canary".to_owned(), "workers".to_owned()];
-    let created = bench.driver.apply(&document, &ApplyOptions::new()).await;
-    created.unwrap();
+    created(&bench, &document).await;
 
     let mut wanted = document.clone();
     wanted.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());

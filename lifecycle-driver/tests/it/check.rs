@@ -30,8 +30,7 @@ fn errors(preflight: &Preflight) -> Vec<&Problem> {
 
 async fn created(bench: &Bench) -> ClusterDocument {
     let (document, _) = document();
-    let applied = bench.driver.apply(&document, &ApplyOptions::new()).await;
-    assert!(applied.unwrap().is_new);
+    crate::common::created(bench, &document).await;
     document
 }
 

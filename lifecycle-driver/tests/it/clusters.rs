@@ -25,8 +25,7 @@ fn unanswered(path: &str) -> Fault {
 }
 
 async fn created(bench: &Bench) {
-    let (document, positions) = document();
-    bench.driver.create(&document, &positions).await.unwrap();
+    crate::common::created(bench, &document().0).await;
 }
 
 /// Create, preview, roll, compare, early force delete, delete: and everything that was sent is what Palette offers for it.

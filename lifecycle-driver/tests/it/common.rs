@@ -11,6 +11,8 @@ use lifecycle_driver::{Driver, EventKind, NodeSeen, Operation, WatchOptions};
 use sdk_transport::{Clock, Error};
 use testbed::{SeenRequest, Testbed, TestbedBuilder};
 
+use crate::simulated_time;
+
 pub(crate) const EXAMPLE: &str = include_str!("../../../examples/cluster.yaml");
 
 pub(crate) struct Bench {
@@ -66,6 +68,14 @@ pub(crate) fn without_account(testbed: &Testbed, maas_key: &str, palette_key: &s
         .build()
         .unwrap();
     Driver::new(maas, palette).watch(WatchOptions::new().interval(Duration::from_secs(20)))
+}
+
+/// A cluster that runs before a test begins. Nobody watches it come: the clock jumps from one poll to the next.
+pub(crate) async fn created(bench: &Bench, document: &ClusterDocument) {
+    let seldom = simulated_time::watch().interval(Duration::from_secs(900));
+    let driver = simulated_time::driver(&bench.testbed).watch(seldom);
+    let created = driver.create(document, &Positions::default());
+    created.await.unwrap();
 }
 
 pub(crate) fn document() -> (ClusterDocument, Positions) {

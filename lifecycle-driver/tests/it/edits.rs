@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::{self, Bench, EXAMPLE, bench, changes, told};
+use crate::common::{self, Bench, EXAMPLE, bench, changes, created, told};
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::tree::{Node, Positions};
+use lifecycle_core::spec::tree::Node;
 use lifecycle_core::spec::{ClusterDocument, Field, POOLS_FIELDS, Replaces};
 use lifecycle_driver::document::{read_cluster, read_tree};
 use lifecycle_driver::{Change, EDITS, Edit, EventKind, UpdateOptions};
@@ -268,14 +268,6 @@ fn may_replace(field: &str) -> Option<bool> {
     (!depends).then_some(replaces != Replaces::Nothing)
 }
 
-async fn created(bench: &Bench, document: &ClusterDocument) {
-    bench
-        .driver
-        .create(document, &Positions::default())
-        .await
-        .unwrap();
-}
-
 /// Gives the profile the variable that the whole document sets.
 async fn with_variable(bench: &Bench) {
     let region = VariableOptions::new().name("region");
@@ -310,7 +302,12 @@ fn every_field_of_the_schema_is_in_one_of_the_lists() {
 fn every_field_of_pools_says_whether_it_replaces_machines() {
     let schema = include_str!("../../../lifecycle-core/schemas/pools-document.json");
     let listed = POOLS_FIELDS.iter().map(|(field, _)| (*field).to_owned());
-    assert_eq!(listed.collect::<BTreeSet<_>>(), fields_of(schema));
+    let (listed, known): (BTreeSet<_>, _) = (listed.collect(), fields_of(schema));
+    let odd: Vec<_> = listed.symmetric_difference(&known).collect();
+    assert!(
+        odd.is_empty(),
+        "run `make generate`, and have one row in POOLS_FIELDS for each field: {odd:?}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,17 +1,11 @@
 //! What a document says of how its pools change: which nodes go first, and which pool comes next.
 
-use crate::common::{Bench, bench, changes, document, told};
-use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{ClusterDocument, WorkerPoolDocument};
+use crate::common::{bench, changes, created, document, told};
+use lifecycle_core::spec::WorkerPoolDocument;
 use lifecycle_driver::document::read_checked_cluster;
 use lifecycle_driver::{EventKind, UpdateOptions};
 
 use crate::common::EXAMPLE;
-
-async fn created(bench: &Bench, document: &ClusterDocument) {
-    let created = bench.driver.create(document, &Positions::default());
-    created.await.unwrap();
-}
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_smaller_pool_loses_the_nodes_that_the_document_names() {

@@ -3,8 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::{Bench, bench, changes, document, maas, told};
-use lifecycle_core::spec::tree::Positions;
+use crate::common::{Bench, bench, changes, created, document, maas, told};
 use lifecycle_core::spec::{ClusterDocument, PackOverride};
 use lifecycle_driver::document::read_checked_gateway;
 use lifecycle_driver::{
@@ -16,11 +15,6 @@ use sdk_transport::ErrorKind;
 use serde_json::json;
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
-
-async fn created(bench: &Bench, document: &ClusterDocument) {
-    let created = bench.driver.create(document, &Positions::default());
-    created.await.unwrap();
-}
 
 fn upgraded(document: &ClusterDocument) -> ClusterDocument {
     let mut next = document.clone();
