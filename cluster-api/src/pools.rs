@@ -146,13 +146,17 @@ pub(crate) fn workers(
         passed_on::write(pool, passed_on::OF_WORKERS, &mut group);
         group
     };
+    // Between equal bounds an autoscaler has nothing to choose.
+    let (size, bounds) = match pool.bounds() {
+        Some((least, most)) if least == most => (least, None),
+        bounds => (pool.size, bounds),
+    };
     let groups: Vec<Value> = if zones.is_empty() {
-        vec![group(None, pool.size, pool.bounds())]
+        vec![group(None, size, bounds)]
     } else {
-        let bounds = pool
-            .bounds()
-            .map(|(least, most)| (zone_sizes(least, zones), zone_sizes(most, zones)));
-        let each = zones.iter().zip(zone_sizes(pool.size, zones)).enumerate();
+        let bounds =
+            bounds.map(|(least, most)| (zone_sizes(least, zones), zone_sizes(most, zones)));
+        let each = zones.iter().zip(zone_sizes(size, zones)).enumerate();
         each.map(|(index, (zone, size))| {
             let bounds = bounds.as_ref();
             let bounds = bounds.map(|(least, most)| (least[index], most[index]));

@@ -11,6 +11,12 @@ use sdk_transport::Error;
 
 use super::edit::{Edit, Expected, is};
 
+/// The control plane has no zones there, and these limits are those of "Expand First".
+const SAME_TO_CLUSTER_API: [&str; 2] = [
+    "/control_plane/machines/availability_zones emptied",
+    "/workers/*/rolling_update custom",
+];
+
 /// What carries clusters out.
 pub(crate) trait BackEnd {
     const MANAGED_BY: ManagedBy;
@@ -111,7 +117,9 @@ fn as_expected<B: BackEnd>(edit: &Edit, preview: &ClusterPreview) -> Result<(), 
         (Expected::Nothing, _) => "nothing",
         // The table has one answer to edits, that of Palette.
         _ if B::MANAGED_BY != ManagedBy::Palette => match field.replaces(B::MANAGED_BY) {
-            Replaces::Nothing if is_passed_on => "something",
+            Replaces::Nothing if is_passed_on && !SAME_TO_CLUSTER_API.contains(&&*edit.name()) => {
+                "something"
+            }
             Replaces::Nothing => return Ok(()),
             // Pools that come and go replace none, and those that skip updates only what they have missed.
             _ if ["/workers/*/name", "/workers/*/skip_update"].contains(&edit.field) => {
