@@ -125,7 +125,7 @@ pub(crate) struct Node {
     pub(crate) started: i64,
     /// The credentials its agent got: consumer, token, secret.
     pub(crate) token: Option<(String, String, String)>,
-    /// What lists show of it, and how many changes elsewhere it knows of.
+    /// What answers show of it, and how many changes elsewhere it knows of.
     pub(crate) shown: RefCell<Option<(u64, Box<[u8]>)>>,
 }
 
