@@ -1,5 +1,5 @@
 //! Which free machines a pool can take: not those that are reserved for another one, that MAAS would refuse to deploy, or that lack a disk which the
-//! pool keeps.
+//! pool keeps. Its own outdated machines are checked, too: the engine gives none back that would have to return and cannot.
 //!
 //! The engine compares machines with a pool's conditions. What it cannot know is told to it in the same way: machines that a pool can use get a tag that the
 //! pool asks for, as soon as there is one that it cannot use.
@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{Millis, World};
+use lifecycle_core::{Millis, Rev, World};
 use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
 use sdk_transport::Error;
 
@@ -21,6 +21,9 @@ use super::template::deployment;
 
 /// So long images and free addresses are taken for what they were.
 const FACTS_FOR_MS: Millis = 300_000;
+
+/// What stands in the way of deploying a machine only until it is given back.
+const WHILE_IN_USE: [&str; 4] = ["status", "owner", "locked", "addresses"];
 
 /// A pool, with what free machines are compared with.
 struct Wanted<'a> {
@@ -37,6 +40,8 @@ struct Wanted<'a> {
 /// What MAAS says of deployments of a machine: many pools want the same one.
 struct Deployable<'a> {
     machine: &'a Machine,
+    /// The pool that is about to give it back, unless it is free.
+    leaves: Option<&'a str>,
     facts: Option<&'a DeployFacts>,
     known: BTreeMap<usize, Option<String>>,
 }
@@ -47,7 +52,9 @@ impl Deployable<'_> {
         let facts = self.facts.filter(|it| it.has_image(&wanted.pool.image))?;
         let check = || {
             let check = facts.check(self.machine, &wanted.deployment);
-            let fatal = check.problems.into_iter().filter(|problem| problem.fatal);
+            let passes = |code: &str| self.leaves.is_some() && WHILE_IN_USE.contains(&code);
+            let problems = check.problems.into_iter();
+            let fatal = problems.filter(|problem| problem.fatal && !passes(&problem.code));
             let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
             (!fatal.is_empty()).then(|| fatal.join("; "))
         };
@@ -56,9 +63,13 @@ impl Deployable<'_> {
 }
 
 impl Wanted<'_> {
-    /// Why a free machine is not for this pool.
+    /// Why a machine is not for this pool once it is free.
     fn refusal(&self, deployable: &mut Deployable<'_>) -> Option<String> {
         let machine = deployable.machine;
+        if let Some(pool) = deployable.leaves {
+            // Its kept disks are looked at right before it goes.
+            return (pool == self.pool.name).then(|| deployable.refusal(self))?;
+        }
         if let Some(other) = reserved_by(&machine.tag_names, &[&self.tag]) {
             return Some(format!("reserved for another pool by the tag {other}"));
         }
@@ -94,13 +105,22 @@ impl PoolDriver {
         let is_free = |machine: &&Machine| {
             machine.status == NodeStatus::Ready && !seen.owners.contains_key(&machine.system_id)
         };
-        let free: Vec<&Machine> = seen.machines.iter().filter(is_free).collect();
+        let free = seen.machines.iter().filter(is_free);
+        let free = free.map(|machine| (machine, None));
+        let outdated = seen.ours().filter_map(|(machine, owner)| {
+            let pool = owner.pool.as_deref()?;
+            let noted = machine.workload_annotations.get(REVISION);
+            let goes = machine.status == NodeStatus::Deployed && noted != revision(pool, world);
+            goes.then_some((machine, Some(pool)))
+        });
+        let machines: Vec<(&Machine, Option<&str>)> = free.chain(outdated).collect();
         // At rest nothing more is asked.
         let is_short = document.pools.iter().any(|pool| lacks(pool, seen, world));
         let facts = &mut kept.candidates.facts;
         let is_old = |(at_ms, _): &(Millis, _)| seen.at_ms - at_ms > FACTS_FOR_MS;
-        if is_short && !free.is_empty() && facts.as_ref().is_none_or(is_old) {
-            let now = DeployFacts::gather(&self.maas, free.iter().copied()).await?;
+        if is_short && !machines.is_empty() && facts.as_ref().is_none_or(is_old) {
+            let all: Vec<&Machine> = machines.iter().map(|(machine, _)| *machine).collect();
+            let now = DeployFacts::gather(&self.maas, all).await?;
             *facts = Some((seen.at_ms, now));
         }
         let mut wanted: Vec<Wanted<'_>> = Vec::with_capacity(document.pools.len());
@@ -125,15 +145,29 @@ impl PoolDriver {
             });
         }
         let facts = facts.as_ref().map(|(_, facts)| facts);
-        kept.candidates.unfit = leave_out(&wanted, &free, facts, world);
+        let machines = machines.into_iter().map(|(machine, leaves)| {
+            let deployable = Deployable {
+                machine,
+                leaves,
+                facts,
+                known: BTreeMap::new(),
+            };
+            (&*machine.system_id, deployable)
+        });
+        kept.candidates.unfit = leave_out(&wanted, machines.collect(), world);
         Ok(())
     }
 }
 
+/// What machines of a pool are to be made from.
+fn revision<'a>(pool: &str, world: &'a World) -> Option<&'a Rev> {
+    let mut specs = world.desired.clusters.iter();
+    specs.find_map(|spec| Some(&spec.pool(pool)?.revision))
+}
+
 /// Whether a pool may need another machine now.
 fn lacks(pool: &MachinePool, seen: &Seen, world: &World) -> bool {
-    let mut specs = world.desired.clusters.iter();
-    let revision = specs.find_map(|spec| Some(&spec.pool(&pool.name)?.revision));
+    let revision = revision(&pool.name, world);
     let is_settled = |machine: &Machine| {
         let marks = &machine.workload_annotations;
         machine.status == NodeStatus::Deployed
@@ -148,25 +182,19 @@ fn lacks(pool: &MachinePool, seen: &Seen, world: &World) -> bool {
     own.count() < pool.size as usize
 }
 
-/// Has the engine leave out free machines that a pool cannot use. Their host names, by the reason.
+/// Has the engine leave out machines that a pool cannot use. Their host names, by the reason.
 fn leave_out(
     wanted: &[Wanted<'_>],
-    free: &[&Machine],
-    facts: Option<&DeployFacts>,
+    mut machines: BTreeMap<&str, Deployable<'_>>,
     world: &mut World,
 ) -> BTreeMap<String, BTreeSet<String>> {
-    let free: BTreeMap<&str, &Machine> = free.iter().map(|it| (&*it.system_id, *it)).collect();
     let mut reasons: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     let mut refused: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for observed in &world.observed.machines {
-        let Some(machine) = free.get(&*observed.system_id) else {
+        let Some(mut deployable) = machines.remove(&*observed.system_id) else {
             continue;
         };
-        let mut deployable = Deployable {
-            machine,
-            facts,
-            known: BTreeMap::new(),
-        };
+        let machine = deployable.machine;
         let specs = world.desired.clusters.iter().flat_map(|it| &it.workers);
         let fitting = wanted.iter().zip(specs);
         for (wanted, _) in fitting.filter(|(_, spec)| observed.fits(spec)) {

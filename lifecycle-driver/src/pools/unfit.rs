@@ -1,4 +1,4 @@
-//! What is known of free machines that pools do not take.
+//! What is known of machines that pools do not take.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,16 +7,16 @@ use maas_client::DeployFacts;
 
 use crate::Problem;
 
-/// What is known of free machines between two polls.
+/// What is known of machines between two polls.
 #[derive(Default)]
 pub(super) struct Candidates {
     pub(super) facts: Option<(Millis, DeployFacts)>,
-    /// The host names of free machines that are not taken, by the reason.
+    /// The host names of machines that are not taken, by the reason.
     pub(super) unfit: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl Candidates {
-    /// Why free machines are not taken, as sentences with their host names.
+    /// Why machines are not taken, as sentences with their host names.
     pub(super) fn reasons(&self) -> impl Iterator<Item = String> {
         self.unfit.iter().map(|(why, hostnames)| {
             let mut names: Vec<&str> = hostnames.iter().map(|name| &**name).collect();
@@ -29,7 +29,7 @@ impl Candidates {
         })
     }
 
-    /// Adds to a lack of machines which free ones are not for the pools, and why.
+    /// Adds to a lack of machines which ones are not for the pools, and why.
     pub(super) fn explain(&self, blockers: &mut [Problem]) {
         let lacks = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         let mut lacking = blockers.iter_mut();

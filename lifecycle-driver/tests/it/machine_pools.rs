@@ -5,9 +5,14 @@ use std::time::Duration;
 
 use lifecycle_driver::WatchOptions;
 use lifecycle_driver::pools::{PoolDriver, PoolsFile};
-use maas_client::{Client, CreateResourcePool, MachineFilter, NodeStatus, StorageLayout};
+use maas_client::{
+    Client, CreateResourcePool, MachineFilter, NodeStatus, StorageLayout, UploadOptions,
+};
 use sdk_transport::{Clock, ErrorKind};
 use testbed::Testbed;
+
+use crate::common::changes;
+use crate::machine_pools_watch::until;
 
 pub(crate) async fn region() -> (Testbed, PoolDriver, Client) {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
@@ -235,6 +240,40 @@ async fn machines_that_run_from_memory_need_no_storage_layout() {
     file.document.pools[0].size = 0;
     driver.apply(&file).await.unwrap();
     assert_eq!(held(&client).await.len(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn no_machine_is_given_back_for_a_deployment_that_maas_would_refuse() {
+    for same_machine in [false, true] {
+        let (testbed, driver, client) = region().await;
+        let image = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&image, "an image").unwrap();
+        let (images, path) = (client.boot_resources(), image.path().to_str().unwrap());
+        let options = UploadOptions::new();
+        let uploaded = images.upload("custom/for-arm", "arm64/generic", path, &options);
+        uploaded.await.unwrap();
+        let mut file = pools(2, "a: 1");
+        file.document.pools[0].same_machine = same_machine;
+        file.document.pools[0].machines.arch = Some("amd64/generic".to_owned());
+        driver.apply(&file).await.unwrap();
+        let first = held(&client).await;
+        testbed.history().clear();
+
+        file.document.pools[0].image = "custom/for-arm".to_owned();
+        let preview = driver.preview(&file).await.unwrap();
+        assert!(!preview.feasible, "{preview}");
+        let refusal = driver.apply(&file).await.unwrap_err().to_string();
+        assert!(
+            refusal.contains("no image `custom/for-arm` for amd64"),
+            "{refusal}"
+        );
+        assert_eq!(changes(&testbed), [""; 0]);
+
+        // Nor by a program that asks for no preview.
+        let mut kept = driver.keep(file);
+        until(&mut kept, "no image `custom/for-arm` for amd64").await;
+        assert_eq!(held(&client).await, first);
+    }
 }
 
 /// cloud-init leaves all of a text out for one mistake in its YAML: nobody could log in.

@@ -10,7 +10,7 @@ use testbed::{Fault, FaultKind};
 use crate::machine_pools::{held, pools, region};
 
 /// Goes on until an event says this; what was told until then.
-async fn until(operation: &mut Operation<()>, words: &str) -> Vec<String> {
+pub(crate) async fn until(operation: &mut Operation<()>, words: &str) -> Vec<String> {
     let mut told = Vec::new();
     while let Some(event) = operation.next().await {
         told.push(event.to_string());

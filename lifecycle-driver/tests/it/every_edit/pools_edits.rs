@@ -1,8 +1,9 @@
 //! Edits of every field of a document of machine pools, each field in all ways in which it can change.
 
+use lifecycle_core::spec::{POOLS_FIELDS, Replaces};
 use serde_json::{Value, json};
 
-use super::edit::{Edit, edit, one, set};
+use super::edit::{Edit, Expected, edit, one, set};
 
 /// Three machines, installed with a text.
 pub(crate) fn whole() -> Value {
@@ -23,7 +24,20 @@ pub(crate) fn all() -> Vec<Edit> {
     let mut all = of_the_document();
     all.extend(of_machines());
     all.extend(of_rollouts());
+    let contracting: Vec<Edit> = all.iter().filter_map(contracting).collect();
+    all.extend(contracting);
     all
+}
+
+/// What is refused is refused also where a machine would go before the next one is taken.
+fn contracting(edit: &Edit) -> Option<Edit> {
+    let mut edit = edit.clone();
+    let replaces = POOLS_FIELDS.contains(&(edit.field, Replaces::Pool));
+    (replaces && edit.expected == Expected::Refused).then(|| {
+        edit.way += " under Contract First";
+        edit.before.created["/pools/0/rolling_update"] = json!("contract_first");
+        edit
+    })
 }
 
 fn of_the_document() -> Vec<Edit> {
