@@ -79,7 +79,8 @@ fn edited(document: &Value, field: &str) -> ClusterDocument {
         Some(parent) => parent[name] = value,
         None => panic!("{field}: the document has no {parent}"),
     }
-    read(&document)
+    let edited = serde_json::from_value(document);
+    edited.unwrap_or_else(|error| panic!("{field}: {error}; tell `other` a value for it"))
 }
 
 #[test]

@@ -1,10 +1,10 @@
 //! The document of a running cluster, and its kubeconfig.
 
 use futures_util::future::BoxFuture;
+use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterProfile as ProfileDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ClusterDocument, PackOverride, pack_values};
-use lifecycle_core::{ManagedBy, Strategy};
 use palette_client::{ClusterProfile, ClusterProfileTemplate, Kubeconfig, NodePool};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
@@ -15,9 +15,8 @@ use crate::look::Look;
 use crate::palette::clusters::Present;
 use crate::palette::facts::{ProfileFound, profile};
 use crate::palette::part::details::Details;
-use crate::palette::part::pools::{bounds, of_palette};
 use crate::palette::part::sources::Sources;
-use crate::palette::part::{features, network};
+use crate::palette::part::{features, network, pools};
 use crate::palette::preflight::packs;
 use crate::palette::watch::Watch;
 use crate::{Driver, Problem};
@@ -177,20 +176,7 @@ fn outline(
 ) -> Result<ClusterDocument, Error> {
     let (control_plane, workers): (Vec<&NodePool>, Vec<&NodePool>) =
         present.pools.iter().partition(|pool| pool.is_control_plane);
-    let pool = |pool: &&NodePool| {
-        let machines =
-            json!({"resource_pool": pool.resource_pool, "min_cpu": 1, "min_memory_mib": 0});
-        let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
-        if let Some((least, most)) = bounds(pool) {
-            (fields["min_size"], fields["max_size"]) = (least.into(), most.into());
-        }
-        let strategy = of_palette(pool).rolling_update;
-        if let Strategy::Custom { .. } = strategy {
-            fields["rolling_update"] = json!(strategy);
-            fields["max_parallel"] = pool.size.max(1).into();
-        }
-        fields
-    };
+    let pool = |pool: &&NodePool| pools::outline(pool);
     let fields = json!({
         "schema_version": 1, "name": present.name, "domain": present.config.domain,
         "cluster_profile": attached.map(|profile| json!({"uid": profile.uid})),

@@ -12,7 +12,7 @@ use palette_client::{
     Architecture, NodePool, NodePoolOptions, SkipKubernetesUpgrade, TaintEffect, TaintOptions,
     UpdateStrategyType,
 };
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::Edit;
 
@@ -93,6 +93,21 @@ pub(crate) fn future_bounds(pool: &WorkerPoolDocument, now: &NodePool) -> Option
 pub(crate) fn of_palette(pool: &NodePool) -> PoolShape {
     let machines = MachineRequirements::new("", 0, 0);
     described(pool, &WorkerPoolDocument::new("", 0, machines))
+}
+
+/// What a document has to say of a pool for [`described`] to complete it: that leaves out what stays as it is unless a document speaks of it.
+pub(crate) fn outline(pool: &NodePool) -> Value {
+    let machines = json!({"resource_pool": pool.resource_pool, "min_cpu": 1, "min_memory_mib": 0});
+    let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
+    if let Some((least, most)) = bounds(pool) {
+        (fields["min_size"], fields["max_size"]) = (least.into(), most.into());
+    }
+    let strategy = of_palette(pool).rolling_update;
+    if let Strategy::Custom { .. } = strategy {
+        fields["rolling_update"] = json!(strategy);
+        fields["max_parallel"] = pool.size.max(1).into();
+    }
+    fields
 }
 
 /// A pool as Palette has it. All else is as in `wanted`, as are the order of lists and the size of disks where both mean the same.

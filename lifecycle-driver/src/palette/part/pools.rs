@@ -20,7 +20,7 @@ use crate::palette::planned_update::PlannedUpdate;
 use crate::{Change, Driver, Edit, Problem};
 
 pub(crate) use super::pool_shape::{
-    PoolShape, bounds, future_bounds, gb_of_gib, gib_of_gb, in_order, of_document, of_palette,
+    PoolShape, future_bounds, gb_of_gib, gib_of_gb, in_order, of_document, of_palette, outline,
 };
 
 pub(super) const OF_GATEWAYS: &[&str] = &["/control_plane/size", "/control_plane/machines"];

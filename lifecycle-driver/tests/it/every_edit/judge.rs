@@ -8,6 +8,7 @@ use lifecycle_driver::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, Change, ClusterPreview, Look,
 };
 use sdk_transport::Error;
+use serde_json::json;
 
 use super::edit::{Edit, Expected, is};
 
@@ -15,6 +16,14 @@ use super::edit::{Edit, Expected, is};
 const SAME_TO_CLUSTER_API: [&str; 2] = [
     "/control_plane/machines/availability_zones emptied",
     "/workers/*/rolling_update custom",
+];
+
+/// Palette does not hold the first two, a description names the profile, and equal bounds are a size.
+const NOT_DESCRIBED: [&str; 4] = [
+    "/update_order",
+    "/workers/*/remove_first",
+    "/cluster_profile/uid",
+    "/workers/*/min_size larger",
 ];
 
 /// What carries clusters out.
@@ -79,12 +88,16 @@ pub(crate) async fn judge<B: BackEnd>(
     }
     match preview.changes.is_empty() && !preview.is_new {
         true => is("requests for nothing", &back_end.sent(), &0),
-        false => settled(back_end, wanted).await,
+        false => settled(back_end, edit, wanted).await,
     }
 }
 
 /// Nothing is left to do, also by the document that `describe` gives.
-async fn settled(back_end: &impl BackEnd, wanted: &ClusterDocument) -> Result<(), String> {
+async fn settled<B: BackEnd>(
+    back_end: &B,
+    edit: &Edit,
+    wanted: &ClusterDocument,
+) -> Result<(), String> {
     let sent = back_end.sent();
     let preview = back_end.preview(wanted).await;
     let preview = preview.map_err(|error| format!("afterwards, no preview: {error}"))?;
@@ -94,10 +107,35 @@ async fn settled(back_end: &impl BackEnd, wanted: &ClusterDocument) -> Result<()
     }
     let described = back_end.describe(&wanted.name).await;
     let described = described.map_err(|error| format!("cannot be described: {error}"))?;
+    if B::MANAGED_BY == ManagedBy::Palette {
+        is_described(edit, wanted, &described)?;
+    }
     let applied = back_end.apply(&described, &ApplyOptions::new()).await;
     let applied = applied.map_err(|error| format!("as described: {error}"))?;
     is("changes as described", &*applied.changes, &[])?;
     is("requests afterwards", &back_end.sent(), &sent)
+}
+
+/// A description has the field that was edited. Applying it would not show that of one which Palette keeps where a document leaves it out.
+fn is_described(
+    edit: &Edit,
+    wanted: &ClusterDocument,
+    described: &ClusterDocument,
+) -> Result<(), String> {
+    let place = edit.field.replace('*', "0");
+    let has = |document| {
+        json!(document)
+            .pointer(&place)
+            .is_some_and(|it| !it.is_null())
+    };
+    let is_held = matches!(
+        Field::of_cluster(&place).unwrap().edit,
+        lifecycle_driver::Edit::CarriedOut
+    ) && !NOT_DESCRIBED.iter().any(|it| edit.name().starts_with(it));
+    match is_held && has(wanted) && !has(described) {
+        true => Err(format!("the description lacks {place}: see `outline`")),
+        false => Ok(()),
+    }
 }
 
 /// What the preview says is what the table of fields says.
