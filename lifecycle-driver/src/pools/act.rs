@@ -10,8 +10,8 @@ use sdk_transport::{Error, ErrorKind};
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::marks::{
-    self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE, OURS, REVISION, STARTED, TESTED,
-    WORKER,
+    self, AGREED, COMPLETE, CREATED, ERASE, JOINED, NEW, NODE, NOTHING_KEPT, OURS, REVISION,
+    STARTED, TESTED, WORKER,
 };
 use super::poll::Poll;
 use super::refusals::is_refused_machine;
@@ -184,6 +184,9 @@ impl Poll<'_> {
         let tag = template.and_then(|template| template.member.as_ref());
         if tag.is_some_and(|tag| !machine.tag_names.contains(tag)) {
             marks.push((NEW, "yes".to_owned()));
+        }
+        if tag.is_some() && forgotten.is_none() {
+            marks.push((NOTHING_KEPT, "yes".to_owned()));
         }
         let complete = self.kept.record.provisioned_ms;
         marks.extend(complete.map(|at| (COMPLETE, at.to_string())));

@@ -14,7 +14,7 @@ use sdk_transport::{Error, ErrorKind, Patch};
 
 use super::disk_notes::{DiskNote, KeptDisk, note_in, notes_in, with_note, without_note};
 use super::driver::PoolDriver;
-use super::marks::POOL_COMMENT;
+use super::marks::{NOTHING_KEPT, POOL_COMMENT};
 use super::template::Template;
 use crate::tolerated::{if_found, tolerate};
 
@@ -35,6 +35,8 @@ pub(super) struct Keeps<'a> {
 pub(super) struct Chosen {
     /// Those that MAAS lists, and so would clear.
     pub(super) listed: Vec<BlockDevice>,
+    /// Names that nothing explains: they are taken for disks that MAAS has forgotten.
+    pub(super) unknown: Vec<String>,
     /// What is to be noted.
     pub(super) note: DiskNote,
 }
@@ -49,8 +51,12 @@ pub(super) fn choose(machine: &Machine, keeps: Keeps<'_>, comment: &str) -> Resu
     let note = note.as_ref();
     let disks = &machine.physicalblockdevice_set;
     let is_member = machine.tag_names.iter().any(|tag| tag == keeps.tag);
+    // Without a note it was taken by a program that wrote none, unless there was nothing to note.
+    let may_have_forgotten =
+        is_member && note.is_none() && !machine.workload_annotations.contains_key(NOTHING_KEPT);
     let mut chosen = Chosen {
         listed: Vec::new(),
+        unknown: Vec::new(),
         note: DiskNote {
             machine: machine.system_id.clone(),
             pool: keeps.tag.to_owned(),
@@ -64,8 +70,10 @@ pub(super) fn choose(machine: &Machine, keeps: Keeps<'_>, comment: &str) -> Resu
             Some(known) => (known.among(disks, machine)?, known.clone()),
             None => match disks.iter().find(|disk| disk.name == *name) {
                 Some(disk) => (Some(disk), KeptDisk::of(disk, machine)?),
-                // Without a note it was taken by a program that wrote none.
-                None if is_member && note.is_none() => (None, KeptDisk::Forgotten),
+                None if may_have_forgotten => {
+                    chosen.unknown.push(name.clone());
+                    (None, KeptDisk::Forgotten)
+                }
                 None => return Err(no_disk(machine, name)),
             },
         };
@@ -145,7 +153,7 @@ fn find<'a>(
     })
 }
 
-fn names<'a>(disks: impl IntoIterator<Item = &'a BlockDevice>) -> String {
+pub(super) fn names<'a>(disks: impl IntoIterator<Item = &'a BlockDevice>) -> String {
     let names: Vec<&str> = disks.into_iter().map(|disk| &*disk.name).collect();
     names.join(", ")
 }

@@ -26,6 +26,8 @@ pub(super) const JOINED: &str = "palette-maas.joined";
 pub(super) const WORKER: &str = "palette-maas.worker";
 /// It was never one of the pool's own before, so that nothing on it is worth coming back to until it is deployed.
 pub(super) const NEW: &str = "palette-maas.new";
+/// Its pool kept no disk when it took it: MAAS lists all that it has.
+pub(super) const NOTHING_KEPT: &str = "palette-maas.nothing-kept";
 /// How its disks are erased when nothing describes its pool any more.
 pub(super) const ERASE: &str = "palette-maas.erase";
 /// Since when it is on its way out.

@@ -186,6 +186,8 @@ impl PoolDriver {
             let (unusable, left_out): (Vec<Problem>, Vec<Problem>) =
                 left_out.partition(Problem::is_error);
             let lost = self.lost_by_release(file, &seen, &releases).await?;
+            let (lost, unknown_disks): (Vec<Problem>, Vec<Problem>) =
+                lost.into_iter().partition(Problem::is_error);
             let pods_end = seen.pods_that_end(&releases).await?;
             let unread = seen.unread(&releases).await?;
             // Where nothing is to be done nothing can come in between.
@@ -229,6 +231,7 @@ impl PoolDriver {
                     .chain(left_alone(&decision))
                     .chain(tested_first)
                     .chain(left_out)
+                    .chain(unknown_disks)
                     .chain(pods_end)
                     .chain(unread)
                     .chain(too_many)

@@ -1,13 +1,13 @@
 //! Machines that are to be installed anew themselves: whether they can be, before they are given back, and what may come in between.
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Code, Finding};
+use lifecycle_core::{Code, Finding, Severity};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
-use super::kept_disks::{Keeps, choose};
+use super::kept_disks::{Chosen, Keeps, choose, names};
 use super::marks::{self, REVISION};
 use super::seen::Seen;
 use super::template::Template;
@@ -23,8 +23,26 @@ pub(super) fn risk(document: &PoolsDocument) -> Option<Finding> {
     Some(Finding::new(Code::FreeForAMoment, path, message).hint(hint))
 }
 
+/// A name that is taken for that of a forgotten disk can as well be a mistake: then the disk that was meant is cleared.
+fn unknown_disks(machine: &Machine, chosen: &Chosen, path: &str) -> Option<Problem> {
+    if chosen.unknown.is_empty() {
+        return None;
+    }
+    let disks = machine.physicalblockdevice_set.iter();
+    let cleared = names(disks.filter(|disk| chosen.note.others.contains(&disk.id)));
+    let message = format!(
+        "MAAS lists no disk {} of {}, and nothing says that it was kept before; these are cleared: {cleared}",
+        chosen.unknown.join(" or "),
+        machine.hostname
+    );
+    let mut problem = Problem::new(Code::NotFound, path, message);
+    problem.severity = Severity::Warning;
+    Some(problem.hint("correct the name if one of them is meant"))
+}
+
 impl PoolDriver {
-    /// Machines among `releases` that would not come back to their pool, because nobody can tell which of their disks are to be kept.
+    /// Machines among `releases` that would not come back to their pool, because nobody can tell which of their disks are to be kept; and warnings
+    /// of disks that may be misspelt.
     ///
     /// # Errors
     /// Those of the client.
@@ -56,11 +74,13 @@ impl PoolDriver {
                 disks: &pool.keep_disks,
             };
             let comment = self.comment_of(&tag).await?.unwrap_or_default();
+            let path = format!("/pools/{index}/keep_disks");
             let lost = own
                 .into_iter()
-                .filter_map(|it| choose(it, keeps, &comment).err());
-            let path = format!("/pools/{index}/keep_disks");
-            let lost = lost.map(|error| Problem::of_error(&error).at(&path));
+                .filter_map(|it| match choose(it, keeps, &comment) {
+                    Ok(chosen) => unknown_disks(it, &chosen, &path),
+                    Err(error) => Some(Problem::of_error(&error).at(&path)),
+                });
             problems.extend(lost.map(|problem| problem.located(&file.positions)));
         }
         Ok(problems)

@@ -12,6 +12,7 @@ use maas_client::{
 use testbed::{Fault, FaultKind, Testbed};
 
 use crate::machine_pools::{driver_of, held, pools, region};
+use crate::machine_pools_watch::until;
 
 /// The tag of the pool's own machines.
 const TAG: &str = "palette-maas_lab_storage";
@@ -199,6 +200,13 @@ async fn pools_without_notes_go_on() {
     for machine in &machines {
         testbed.region().fill_disks(&machine.hostname).unwrap();
     }
+    let preview = driver.preview(&keeping(2, "a: 2", "sdc")).await.unwrap();
+    let warning = format!("no disk sdc of {}", machines[0].hostname);
+    assert!(preview.to_string().contains(&warning), "{preview}");
+    assert!(
+        preview.to_string().contains("cleared: sda, sdb"),
+        "{preview}"
+    );
     driver.apply(&keeping(2, "a: 2", "sdc")).await.unwrap();
     // MAAS finds the disk again, under another name.
     let machine = &machines[0];
@@ -215,6 +223,24 @@ async fn pools_without_notes_go_on() {
             machine.hostname
         );
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_misspelt_disk_is_refused_where_none_was_kept_before() {
+    let (testbed, driver, client) = region().await;
+    let machine = &store(&client, 1).await[0];
+    plug_in(&client, machine, "sdc", "S-DATA").await;
+    let mut first = keeping(1, "a: 1", "sdc");
+    first.document.pools[0].keep_disks.clear();
+    driver.apply(&first).await.unwrap();
+    testbed.region().fill_disks(&machine.hostname).unwrap();
+
+    let misspelt = keeping(1, "a: 2", "scd");
+    let error = driver.apply(&misspelt).await.unwrap_err();
+    assert!(error.to_string().contains("has no disk scd"), "{error}");
+    until(&mut driver.keep(misspelt), "has no disk scd").await;
+    driver.apply(&keeping(1, "a: 2", "sdc")).await.unwrap();
+    assert!(survived(&testbed, machine, "S-DATA"));
 }
 
 #[tokio::test(flavor = "multi_thread")]

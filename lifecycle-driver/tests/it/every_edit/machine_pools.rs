@@ -155,8 +155,25 @@ impl Running {
 
     /// The document that `describe` gives replaces no machine, once it has the user data that MAAS does not tell.
     async fn described_as_it_is(&self, document: &Value) -> Result<(), String> {
-        let described = self.driver.describe(document["name"].as_str().unwrap());
-        let described = described.await.map_err(|error| error.to_string())?;
+        let described = self
+            .driver
+            .describe(document["name"].as_str().unwrap())
+            .await;
+        // Pools are known by their machines.
+        if document["pools"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|pool| pool["size"] == 0)
+        {
+            let described = described.map(drop).map_err(|error| error.kind());
+            return is(
+                "the description of nothing",
+                &described,
+                &Err(ErrorKind::NotFound),
+            );
+        }
+        let described = described.map_err(|error| error.to_string())?;
         let mut described = serde_json::to_value(described).unwrap();
         for pool in described["pools"].as_array_mut().unwrap() {
             let mut pools = document["pools"].as_array().unwrap().iter();
