@@ -4,10 +4,11 @@
 use std::io::Write;
 
 use maas_client::{
-    Client, DeployAny, DeployOptions, ErrorKind, MachineFilter, ReleaseOptions, StorageLayout,
-    StorageLayoutOptions, UploadOptions, WaitOptions,
+    Client, DeployAny, DeployFacts, DeployOptions, ErrorKind, Machine, MachineFilter,
+    ReleaseOptions, StorageLayout, StorageLayoutOptions, UploadOptions, WaitOptions,
 };
 
+use crate::common::recordings;
 use crate::operations::testbed;
 
 /// An image of VMware ESXi, and a machine with a disk that can cache for others.
@@ -108,4 +109,25 @@ async fn what_a_layout_has_lost_is_missed() {
     of_disk.unmount(boot.id).await.unwrap();
     assert_eq!(deploy(&maas, "jammy").await, ["storage"]);
     testbed.stop().await;
+}
+
+/// Pools check a machine before they give it back: what a real region shows of one in use must not look like a defect.
+#[tokio::test]
+async fn only_its_use_stands_against_a_machine_that_a_real_region_has_deployed() {
+    let (_testbed, maas) = testbed().await;
+    let facts = DeployFacts::gather(&maas, []).await.unwrap();
+    for name in [
+        "maas-3.7.3/567-set-workload-annotations.json",
+        "maas-3.7.3/586-machine-custom-deployed.json",
+        "maas-3.7.3-more/303-machine-deployed.json",
+    ] {
+        let recorded = std::fs::read(recordings().join(name)).unwrap();
+        let recorded: serde_json::Value = serde_json::from_slice(&recorded).unwrap();
+        let machine: Machine =
+            serde_json::from_value(recorded["response"]["json"].clone()).unwrap();
+        let check = facts.check(&machine, &DeployOptions::new().distro_series("noble"));
+        let fatal = check.problems.iter().filter(|problem| problem.fatal);
+        let codes: Vec<&str> = fatal.map(|problem| &*problem.code).collect();
+        assert_eq!(codes, ["status"], "{name}: {check:?}");
+    }
 }
