@@ -68,8 +68,12 @@ impl BetweenPolls {
                 None => trace.differs,
             };
             let (place, hostname) = (&trace.program.place, &trace.hostname);
-            if differs && trace.program.since_ms > own.since_ms {
-                self.is_given_back = trace.wanted.as_deref() == Some(NOTHING);
+            let deletes = trace.wanted.as_deref() == Some(NOTHING);
+            // Of two that begin at one moment a deletion counts as the later one; else any will do, if both agree on it.
+            let is_later = (trace.program.since_ms, deletes, place)
+                > (own.since_ms, goal.fingerprint == NOTHING, &own.place);
+            if differs && is_later {
+                self.is_given_back = deletes;
                 let does = if self.is_given_back {
                     format!("gives the machines of {name} back")
                 } else {

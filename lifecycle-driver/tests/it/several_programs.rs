@@ -265,6 +265,13 @@ fn all_end_as_wanted_and_nothing_is_left_over() {
             cases.extend([(back_end, seed, false), (back_end, seed, true)]);
         }
     }
+    // With these both programs begin at one moment.
+    cases.extend(
+        [6, 12]
+            .into_iter()
+            .filter(|seed| *seed >= seeds)
+            .map(|seed| (BackEnd::Machines, seed, true)),
+    );
     let outcomes = side_by_side(
         &cases,
         async |(): &mut (), (back_end, seed, is_deletion)| match is_deletion {
