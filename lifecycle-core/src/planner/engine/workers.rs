@@ -187,12 +187,17 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft) -> u32 {
     if staying <= keep {
         return drains;
     }
-    let (mut avail, mut waits) = (pool.avail, false);
+    let (mut avail, mut waits, mut is_passed_over) = (pool.avail, false, false);
     for node in pool.victims(|node| !suspension::protects(out, pool, node)) {
         if staying <= keep || drains >= pool.parallel() {
             break;
         }
         if node.avail && avail <= pool.size {
+            is_passed_over = true;
+            continue;
+        }
+        // One that is to go before it has to stay for now: the next decision would take this drain back.
+        if is_passed_over && !at.has_reason(node, true, out) {
             continue;
         }
         if node.avail && !at.keeps_cluster_floor(out) {

@@ -69,6 +69,19 @@ fn a_drain_is_not_taken_back_if_an_operator_keeps_the_node_out() {
 }
 
 #[test]
+fn no_surplus_node_is_drained_that_would_be_taken_back_at_once() {
+    let mut w = cluster(0, 2, 0);
+    rolls(&mut w, "w", CONTRACT);
+    let wanted = pool(&mut w, "c", "w");
+    wanted.size = 1;
+    let revision = wanted.revision.clone();
+    // The outdated node is the only one that works: it is no surplus, and goes as Contract First lets it.
+    node_of(&mut w, "c", "w-2").revision = Some(revision);
+    down(&mut w, "c", "w-2", 10);
+    assert_eq!(does(&w), ["c/w/w-1/drain"]);
+}
+
+#[test]
 fn a_node_that_settles_late_is_kept() {
     let mut w = cluster(0, 2, 1);
     pool(&mut w, "c", "w").size = 3;
