@@ -75,6 +75,15 @@ fn kernel_age(kernel: &str) -> Option<u32> {
     digits.parse().ok()
 }
 
+/// The kernels that come with these images for an architecture.
+fn kernels_of<'a>(images: impl IntoIterator<Item = &'a BootResource>, arch: &str) -> Vec<&'a str> {
+    let all = images
+        .into_iter()
+        .filter_map(|image| image.architecture.split_once('/'));
+    let kernels = all.filter(|(of, kernel)| *of == arch && *kernel != "generic");
+    kernels.map(|(_, kernel)| kernel).collect()
+}
+
 fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, problems: &mut Problems) {
     let series = options.distro_series.as_deref();
     let series = series.unwrap_or(&facts.default_series);
@@ -96,12 +105,7 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
         let message = format!("there is no image `{series}` for {wanted}; there is {known}");
         return problems.add(true, "image", message);
     }
-    let kernels: Vec<_> = fitting
-        .iter()
-        .filter_map(|image| image.architecture.split_once('/'))
-        .map(|(_, kernel)| kernel)
-        .filter(|kernel| *kernel != "generic")
-        .collect();
+    let kernels = kernels_of(fitting.iter().map(|image| **image), &wanted);
     let is_ubuntu = fitting
         .iter()
         .any(|image| image.name.starts_with("ubuntu/"));
@@ -113,14 +117,20 @@ fn image(machine: &Machine, options: &DeployOptions, facts: &DeployFacts, proble
     }
     // MAAS chooses a kernel itself where the name is that of none, such as `generic`.
     let is_kernel = |name: &&String| name.split('-').any(|part| ["ga", "hwe"].contains(&part));
-    if let Some(kernel) = options.hwe_kernel.as_ref().filter(is_kernel)
-        && !kernels.is_empty()
-        && !kernels.contains(&kernel.as_str())
+    let named = options.hwe_kernel.as_ref().filter(is_kernel);
+    // Other systems are installed with a kernel of Ubuntu: of the release that their image names, or else of one that the region chooses.
+    let base = fitting.iter().find_map(|image| image.base_image.as_deref());
+    let offered = match base.filter(|base| !base.is_empty()) {
+        _ if !kernels.is_empty() => kernels.clone(),
+        Some(base) => kernels_of(BootResource::named(&facts.images, base), &wanted),
+        None => kernels_of(&facts.images, &wanted),
+    };
+    if let Some(kernel) = named
+        && !offered.is_empty()
+        && !offered.contains(&kernel.as_str())
     {
-        let message = format!(
-            "`{series}` has no kernel `{kernel}`; it has {}",
-            kernels.join(", ")
-        );
+        let offered = offered.join(", ");
+        let message = format!("`{series}` has no kernel `{kernel}`; it has {offered}");
         problems.add(true, "kernel", message);
     }
     let oldest = machine.min_hwe_kernel.as_deref().and_then(kernel_age);

@@ -347,6 +347,22 @@ async fn what_maas_would_refuse_is_known_before() {
         let checks = check(options.hwe_kernel("generic")).await;
         assert!(checks.iter().any(|check| check.deployable), "{checks:?}");
     }
+    // Other systems are installed with a kernel of Ubuntu: `094-deploy-kernel-custom-image`.
+    for series in ["custom/golden", "centos7"] {
+        for (kernel, is_there) in [("ga-22.04", true), ("ga-99.04", false)] {
+            let checks = check(
+                DeployOptions::new()
+                    .distro_series(series)
+                    .hwe_kernel(kernel),
+            )
+            .await;
+            assert_eq!(
+                checks.iter().any(|check| check.deployable),
+                is_there,
+                "{checks:?}"
+            );
+        }
+    }
     let checks = check(DeployOptions::new().distro_series("centos/jammy")).await;
     assert!(checks.iter().all(|check| !check.deployable), "{checks:?}");
     // Images of users bring what they need: `Node.retrieve_storage_layout_issues`.
