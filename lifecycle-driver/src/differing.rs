@@ -17,17 +17,23 @@ pub(crate) struct Differing {
     pub(crate) wanted: Value,
 }
 
-/// All fields that differ. What is left out, empty or false is the same.
+/// All fields that differ. What is left out, empty or false is the same, but for labels and annotations.
 pub(crate) fn differing(now: &Value, wanted: &Value) -> Vec<Differing> {
     let mut found = Vec::new();
     compare(String::new(), now, wanted, &mut found);
     found
 }
 
+/// Whether this is one of the labels or annotations of something: without a value it is there all the same.
+fn is_label(path: &str) -> bool {
+    let group = path.rsplit('/').nth(1).unwrap_or_default();
+    group.ends_with("labels") || group.ends_with("annotations")
+}
+
 fn compare(path: String, now: &Value, wanted: &Value, found: &mut Vec<Differing>) {
     let is_nothing = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
-        Value::String(text) => text.is_empty(),
+        Value::String(text) => text.is_empty() && !is_label(&path),
         Value::Array(items) => items.is_empty(),
         _ => false,
     };
@@ -89,7 +95,11 @@ impl Differing {
             _ if self.now.is_boolean() || self.wanted.is_boolean() => "false",
             _ => "none",
         };
-        (shown(&self.now, default), shown(&self.wanted, default))
+        let shown = |value: &Value| match value.as_str() {
+            Some("") if is_label(&self.path) => value.to_string(),
+            _ => shown(value, default),
+        };
+        (shown(&self.now), shown(&self.wanted))
     }
 
     /// What becomes of it: `2 → 3`; of long lists only what comes and goes.

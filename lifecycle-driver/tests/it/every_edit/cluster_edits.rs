@@ -236,6 +236,11 @@ fn of_pool(pool: &str) -> Vec<Edit> {
         set("erase", "changed", json!("quick")),
         set("labels", "changed", json!({"lab.test/tier": "gold"})),
         set("labels", "emptied", json!({})),
+        set(
+            "labels",
+            "with one without a value",
+            json!({"lab.test/tier": "standard", "lab.test/spare": ""}),
+        ),
         set("taints/*/key", "changed", json!("lab.test/cheap")),
         edit(
             field_of(pool, "taints/*/key"),

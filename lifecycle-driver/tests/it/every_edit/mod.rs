@@ -62,7 +62,8 @@ fn check_edits(fields: impl Iterator<Item = &'static str>, edits: &[Edit]) {
 }
 
 /// Edits that are always made, beside the first one of each field: once each of them did something else than was announced.
-const ALWAYS: [&str; 6] = [
+const ALWAYS: [&str; 7] = [
+    "/workers/*/labels with one without a value",
     "/pools/*/keep_disks without such a disk, with another image",
     "/workers/*/min_size larger",
     "/control_plane/size 3 to 1",
