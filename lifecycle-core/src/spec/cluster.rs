@@ -163,7 +163,7 @@ impl ClusterDocument {
         let mut findings = check(desired, &self.network);
         let workers = self.workers.iter().enumerate();
         let of_workers =
-            workers.filter_map(|(index, pool)| pool.size_finding(self.managed_by, index));
+            workers.filter_map(|(index, pool)| pool.contradiction(self.managed_by, index));
         findings.splice(0..0, of_workers.chain(self.order_findings()));
         let pool = &self.control_plane;
         let of_control_plane = (&pool.machines, pool.in_memory, pool.on_vm_hosts);

@@ -247,8 +247,8 @@ impl WorkerPoolDocument {
         bounds.filter(|bounds| *bounds != (self.size, self.size))
     }
 
-    /// What is wrong with the sizes of the pool at this place of a document.
-    pub(super) fn size_finding(&self, by: ManagedBy, index: usize) -> Option<Finding> {
+    /// What is wrong with the pool at this place of a document, of what the engine does not read.
+    pub(super) fn contradiction(&self, by: ManagedBy, index: usize) -> Option<Finding> {
         let (field, message, hint) = match (self.min_size, self.max_size) {
             _ if by == ManagedBy::Engine && !self.remove_first.is_empty() => (
                 "remove_first",

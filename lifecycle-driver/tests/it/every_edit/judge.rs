@@ -126,7 +126,7 @@ fn is_described(
     let has = |document| {
         json!(document)
             .pointer(&place)
-            .is_some_and(|it| !it.is_null())
+            .is_some_and(|it| ![json!(null), json!({}), json!([])].contains(it))
     };
     let is_held = matches!(
         Field::of_cluster(&place).unwrap().edit,

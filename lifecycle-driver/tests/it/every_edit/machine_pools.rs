@@ -101,6 +101,13 @@ impl Running {
             listeners.extend(addresses.map(|it| TcpListener::bind((&**it, port)).unwrap()));
             document["pools"][0]["ready"]["port"] = port.into();
         }
+        if let Err(error) = PoolsFile::parse(&document.to_string(), "pools.yaml") {
+            let names_it = error
+                .to_string()
+                .contains(edit.field.rsplit('/').next().unwrap());
+            let is_right = edit.expected == Expected::Refused && names_it;
+            return is_right.then_some(()).ok_or_else(|| error.to_string());
+        }
         let file = self.file(&document);
         let preview = self.driver.preview(&file).await;
         let preview = match preview {
