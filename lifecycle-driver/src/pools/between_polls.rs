@@ -13,7 +13,7 @@ use super::marks::{BY, DOCUMENT};
 use super::program::{OwnProgram, Program};
 use super::repair::Repairs;
 use super::seen::Seen;
-use super::unfit::Candidates;
+use super::unfit::{Candidates, without_tag};
 use super::unready::Unready;
 use super::unreturned::Unreturned;
 use super::whose::Origin;
@@ -175,6 +175,7 @@ impl BetweenPolls {
         let said = decision.explain.iter();
         let waits = said.filter(|it| it.verdict != Verdict::Did);
         let waits = waits.map(|it| format!("{}: {}", it.subject, it.message));
+        let waits = waits.map(|text| without_tag(&text).unwrap_or(text));
         let waits = self.unreturned().chain(waits);
         waits.chain(self.candidates.reasons()).collect()
     }

@@ -18,6 +18,7 @@ use super::marks::{self, LEAVING, REMOVED, REVISION};
 use super::members;
 use super::seen::Seen;
 use super::template::deployment;
+use super::unfit::USABLE_BY;
 
 /// So long images and free addresses are taken for what they were.
 const FACTS_FOR_MS: Millis = 300_000;
@@ -212,7 +213,7 @@ fn leave_out(
         alike.entry(machines).or_default().push(pool);
     }
     for (refused, pools) in alike {
-        let tag = format!("usable-by-{}", pools.join("-"));
+        let tag = format!("{USABLE_BY}{}", pools.join("-"));
         for machine in &mut world.observed.machines {
             if !refused.contains(&*machine.system_id) {
                 machine.tags.push(tag.clone());

@@ -32,6 +32,13 @@ impl Candidates {
     /// Adds to a lack of machines which ones are not for the pools, and why.
     pub(super) fn explain(&self, blockers: &mut [Problem]) {
         let lacks = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
+        for problem in &mut *blockers {
+            if let Some(message) = without_tag(&problem.message) {
+                problem.message = message;
+                "change the document, or add a machine that the pool can use"
+                    .clone_into(&mut problem.hint);
+            }
+        }
         let mut lacking = blockers.iter_mut();
         if let Some(problem) = lacking.find(|problem| lacks.contains(&&*problem.code)) {
             for reason in self.reasons() {
@@ -39,6 +46,17 @@ impl Candidates {
             }
         }
     }
+}
+
+/// How the tag begins by which the engine is told which machines a pool can use. MAAS has no such tag.
+pub(super) const USABLE_BY: &str = "usable-by-";
+
+/// What the engine says of a pool's own machine that lacks this tag, for people; nothing for any other text.
+pub(super) fn without_tag(text: &str) -> Option<String> {
+    let (before, after) = text.split_once(&format!(", pool now needs {USABLE_BY}"))?;
+    let (machine, _) = before.rsplit_once(" has ")?;
+    let rest = after.find(',').map_or("", |end| &after[end..]);
+    Some(format!("{machine} could not come back{rest}"))
 }
 
 /// So many host names stand in a sentence.

@@ -267,11 +267,16 @@ async fn no_machine_is_given_back_for_a_deployment_that_maas_would_refuse() {
             refusal.contains("no image `custom/for-arm` for amd64"),
             "{refusal}"
         );
+        assert!(
+            refusal.contains("could not come back, and no free machine fits"),
+            "{refusal}"
+        );
         assert_eq!(changes(&testbed), [""; 0]);
 
         // Nor by a program that asks for no preview.
         let mut kept = driver.keep(file);
-        until(&mut kept, "no image `custom/for-arm` for amd64").await;
+        let told = until(&mut kept, "no image `custom/for-arm` for amd64").await;
+        assert!(told.concat().contains("could not come back"), "{told:?}");
         assert_eq!(held(&client).await, first);
     }
 }
