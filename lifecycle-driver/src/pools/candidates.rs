@@ -67,9 +67,11 @@ impl Wanted<'_> {
     /// Why a machine is not for this pool once it is free.
     fn refusal(&self, deployable: &mut Deployable<'_>) -> Option<String> {
         let machine = deployable.machine;
-        if let Some(pool) = deployable.leaves {
+        match deployable.leaves {
             // Its kept disks are looked at right before it goes.
-            return (pool == self.pool.name).then(|| deployable.refusal(self))?;
+            Some(pool) if pool == self.pool.name => return deployable.refusal(self),
+            Some(_) => return None,
+            None => {}
         }
         if let Some(other) = reserved_by(&machine.tag_names, &[&self.tag]) {
             return Some(format!("reserved for another pool by the tag {other}"));

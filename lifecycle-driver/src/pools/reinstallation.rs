@@ -1,7 +1,7 @@
 //! Machines that are to be installed anew themselves: whether they can be, before they are given back, and what may come in between.
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Code, Finding, Severity};
+use lifecycle_core::{Code, Finding};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
@@ -35,8 +35,7 @@ fn unknown_disks(machine: &Machine, chosen: &Chosen, path: &str) -> Option<Probl
         chosen.unknown.join(" or "),
         machine.hostname
     );
-    let mut problem = Problem::new(Code::NotFound, path, message);
-    problem.severity = Severity::Warning;
+    let problem = Problem::new(Code::NotFound, path, message).into_warning();
     Some(problem.hint("correct the name if one of them is meant"))
 }
 
