@@ -1,0 +1,32 @@
+"""Comparison of command output that ignores what differs from run to run."""
+
+from __future__ import annotations
+
+import re
+
+_MASKS = [
+    (re.compile(r"\b\d{4}-\d\d-\d\d"), "DATE"),
+    (re.compile(r"\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun), \d\d? \w+\.? \d{4}"), "DATE"),
+    (re.compile(r"(?<![\d:])\d\d:\d\d(:\d\d(\.\d+)?)?(Z|\+00:00)?(?![\d:])"), "TIME"),
+    (re.compile(r"(?<![\w.])(\d+(\.\d+)? ?(ms|s|min|m|h|d) ?)+\b"), "DURATION "),
+    (re.compile(r"\b1\d{9}(\d{3}|\d{6})?\b"), "EPOCH"),
+    # The milliseconds in the table of `doctor`.
+    (re.compile(r"^((?:MAAS|Palette) +[\w.]+ +)\d+ "), r"\1MILLISECONDS "),
+    (re.compile(r"/tmp/\S+"), "TEMPORARY"),
+    (re.compile(r"(?<=\S) +"), " "),
+]
+
+
+def comparable(output: list[str]) -> list[str]:
+    """Masks times, durations and temporary paths, and sorts each run of progress lines, which concurrent tasks print."""
+    lines: list[str] = []
+    progress: list[str] = []
+    for line in output:
+        for pattern, mask in _MASKS:
+            line = pattern.sub(mask, line)
+        if line.startswith("TIME "):
+            progress.append(line)
+        else:
+            lines += [*sorted(progress), line]
+            progress = []
+    return lines + sorted(progress)
