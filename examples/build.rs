@@ -1,8 +1,11 @@
-//! Makes a test of each page of the guide, from its examples in Rust, for `tests/it/guide.rs`.
+//! Turns the Rust examples of each page of the manual into a test, for `tests/it/guide.rs`.
 
-use std::{collections::HashSet, env, error::Error, fs, path::Path};
+use std::collections::HashSet;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
 
-/// What stands for servers and files in the guide, and what it is in the tests.
+/// Example URLs, keys and file names, and their replacements in the tests.
 const REPLACED: &[(&str, &str)] = &[
     (
         r#"maas::Client::builder("http://maas.example:5240/MAAS").api_key("consumer:token:secret".parse()?).build()?"#,
@@ -32,39 +35,69 @@ const REPLACED: &[(&str, &str)] = &[
     ),
 ];
 
+/// Pages for contributors, whose Rust blocks are fragments of this repository's source.
+const FRAGMENTS: &[&str] = &["adding-a-field", "adding-a-resource", "architecture"];
+
 fn main() -> Result<(), Box<dyn Error>> {
-    let folder = Path::new("../docs/guide");
-    println!("cargo::rerun-if-changed={}", folder.display());
-    let mut tests = String::new();
-    for page in fs::read_dir(folder)? {
-        let page = page?.path();
-        let program = program(&fs::read_to_string(&page)?);
+    let mut pages = vec![PathBuf::from("../README.md")];
+    find_pages(Path::new("../docs"), &mut pages)?;
+    pages.sort();
+    println!("cargo::rerun-if-changed=../README.md");
+    println!("cargo::rerun-if-changed=../docs");
+    let (mut tests, mut names) = (String::new(), Vec::new());
+    for page in pages {
         let name = page.file_stem().unwrap_or_default().to_string_lossy();
-        if !program.is_empty() {
-            let name = name.replace('-', "_");
-            tests += &format!("page!({name}, {{\n{program}}});\n");
+        let program = program(&fs::read_to_string(&page)?);
+        if program.is_empty() || FRAGMENTS.contains(&&*name) {
+            continue;
         }
+        let mut name = name.replace('-', "_").to_lowercase();
+        if page.starts_with("../docs/reference") {
+            name.insert_str(0, "reference_");
+        }
+        tests += &format!("page!({name}, {{\n{program}}});\n");
+        names.push(name);
     }
+    tests += &format!("const PAGES: &[&str] = &{names:?};\n");
     fs::write(Path::new(&env::var("OUT_DIR")?).join("guide.rs"), tests)?;
     Ok(())
 }
 
-/// The examples of a page one after the other, as its reader tries them. What is imported again is imported once.
+fn find_pages(folder: &Path, pages: &mut Vec<PathBuf>) -> io::Result<()> {
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        if path.is_dir() {
+            find_pages(&path, pages)?;
+        } else if path.extension().is_some_and(|it| it == "md") {
+            pages.push(path);
+        }
+    }
+    Ok(())
+}
+
+/// Joins the examples of a page in reading order, and drops repeated imports.
 fn program(page: &str) -> String {
     let (mut program, mut imported) = (String::new(), HashSet::new());
-    for block in page.split("\n```rust").skip(1) {
-        let (mark, block) = block.split_once('\n').unwrap_or_default();
-        let block = block.split("\n```").next().unwrap_or_default();
-        let lines = block.lines();
+    let mut lines = page.lines();
+    while let Some(line) = lines.next() {
+        let Some(attributes) = line.trim_start().strip_prefix("```rust") else {
+            continue;
+        };
+        if attributes.contains(",ignore") {
+            continue;
+        }
+        let indent = &line[..line.len() - line.trim_start().len()];
         let block: Vec<&str> = lines
+            .by_ref()
+            .take_while(|line| line.trim() != "```")
+            .map(|line| line.strip_prefix(indent).unwrap_or(line))
             .filter(|line| !line.starts_with("use ") || imported.insert(*line))
             .collect();
         let block = block.join("\n");
-        program += &match mark.trim_end() {
-            ",no_run" => {
-                format!("let _not_run = async {{\n{block}\nOk::<(), Box<dyn Error>>(())\n}};\n")
-            }
-            _ => format!("{block}\n"),
+        program += &if attributes.contains(",no_run") {
+            format!("let _not_run = async {{\n{block}\nOk::<(), Box<dyn Error>>(())\n}};\n")
+        } else {
+            format!("{block}\n")
         };
     }
     for (written, tried) in REPLACED {

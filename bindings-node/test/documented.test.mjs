@@ -1,4 +1,4 @@
-// Every example of the documentation runs as it stands; only the addresses are those of simulated servers.
+// Runs every JavaScript example in the manual, with the simulator's URLs and keys in place of the example ones.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -7,26 +7,39 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 
 const source = process.env.SOURCE ?? join(import.meta.dirname, '../..');
-// Within the folder in which the package is installed.
-const folder = mkdtempSync(join(import.meta.dirname, 'documented-'));
-copyFileSync(join(source, 'examples/cluster.yaml'), join(folder, 'cluster.yaml'));
-copyFileSync(join(source, 'examples/pools.yaml'), join(folder, 'pools.yaml'));
-writeFileSync(join(folder, 'servers.mjs'), `
-  import { testbed } from 'palette-maas';
-  await testbed.start({ speed: 1000, healthy: true, environment: true });`);
+const readmes = ['README.md', 'bindings-node/README.md', 'examples/README.md', 'tests/fixtures/release-0.1.0/README.md'];
+const docs = readdirSync(join(source, 'docs'), { recursive: true }).filter((page) => page.endsWith('.md'));
+const pages = [...readmes, ...docs.map((page) => `docs/${page}`).sort()];
 
-// The commands of that page have a test of their own.
-const pages = readdirSync(join(source, 'docs/guide')).filter((page) => page !== 'command-line.md');
-const guide = pages.map((page) => `docs/guide/${page}`);
-for (const path of ['bindings-node/README.md', ...guide, 'tests/fixtures/release-0.1.0/README.md']) {
+/**
+ * Returns the `js` blocks of a page, including those with a title or in a list item.
+ * @param {string} path
+ * @returns {string[]}
+ */
+function examples(path) {
+  const blocks = readFileSync(join(source, path), 'utf8').matchAll(/^( *)```js\b[^\n]*\n(.*?)^\1```$/gms);
+  return [...blocks].map(([, indent, block]) => block.replaceAll(new RegExp(`^${indent}`, 'gm'), ''));
+}
+
+test('the main pages have examples', () => {
+  for (const path of ['bindings-node/README.md', 'docs/guide/clusters.md', 'docs/guide/machines.md']) {
+    assert.ok(pages.includes(path) && examples(path).length > 0, path);
+  }
+});
+
+for (const path of pages.filter((page) => examples(page).length > 0)) {
   test(path, async () => {
-    const blocks = [...readFileSync(join(source, path), 'utf8').matchAll(/^```js\n(.*?)^```$/gms)].map(([, block]) => block);
-    assert.ok(blocks.length > 0);
-    // An example that imports `maas` begins a program; the others continue the one before.
+    // Below this folder, Node.js finds the installed package.
+    const folder = mkdtempSync(join(import.meta.dirname, 'documented-'));
+    for (const document of ['cluster.yaml', 'gateway.yaml', 'pools.yaml']) copyFileSync(join(source, 'examples', document), join(folder, document));
+    writeFileSync(join(folder, 'servers.mjs'), `
+      import { testbed } from 'palette-maas';
+      await testbed.start({ speed: 1000, healthy: true, environment: true });`);
+    // An example that imports `maas` starts a new program. Any other example continues the previous one.
     const programs = [];
-    for (const block of blocks) {
+    for (const block of examples(path)) {
       if (/^import \{.*\bmaas\b.*\} from 'palette-maas';/m.test(block)) programs.push(block);
-      else programs.push(`${programs.pop()}\n${block}`);
+      else programs.push(`${programs.pop() ?? ''}\n${block}`);
     }
     for (const program of programs) {
       const file = join(folder, 'program.mjs');

@@ -1,4 +1,4 @@
-"""Every example of the documentation runs as it stands; only the addresses are those of simulated servers."""
+"""Runs every Python example in the manual, with the simulator's URLs and keys in place of the example ones."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import inspect
 import os
 import re
 import shutil
+import textwrap
 from pathlib import Path
 
 import pytest
@@ -14,16 +15,26 @@ import pytest
 from palette_maas import maas, palette, testbed
 
 ROOT = Path(__file__).parents[2]
-PAGES = sorted((ROOT / "docs/guide").glob("*.md"))
-# The commands of that page have a test of their own.
-GUIDE = [f"docs/guide/{page.name}" for page in PAGES if page.name != "command-line.md"]
+READMES = ["README.md", "bindings-python/README.md", "examples/README.md", "tests/fixtures/release-0.1.0/README.md"]
+PAGES = [*READMES, *sorted(page.relative_to(ROOT).as_posix() for page in (ROOT / "docs").rglob("*.md"))]
 
 
-@pytest.mark.parametrize("path", ["README.md", "bindings-python/README.md", *GUIDE, "tests/fixtures/release-0.1.0/README.md"])
+def examples(path: str) -> list[str]:
+    """Returns the `python` blocks of a page, including those with a title or in a list item."""
+    blocks = re.findall(r"^( *)```python\b[^\n]*\n(.*?)^\1```$", (ROOT / path).read_text(), re.M | re.S)
+    return [textwrap.dedent(block) for _, block in blocks]
+
+
+@pytest.mark.parametrize("path", ["README.md", "bindings-python/README.md", "docs/guide/clusters.md", "docs/guide/machines.md"])
+def test_the_main_pages_have_examples(path: str) -> None:
+    assert path in PAGES
+    assert examples(path)
+
+
+@pytest.mark.parametrize("path", [path for path in PAGES if examples(path)])
 def test_the_examples_run(path: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    blocks = re.findall(r"^```python\n(.*?)^```$", (ROOT / path).read_text(), re.M | re.S)
-    assert blocks
-    for document in ("cluster.yaml", "pools.yaml"):
+    blocks = examples(path)
+    for document in ("cluster.yaml", "gateway.yaml", "pools.yaml"):
         shutil.copy(ROOT / "examples" / document, tmp_path)
     monkeypatch.chdir(tmp_path)
     names: dict[str, object] = {}
@@ -52,8 +63,7 @@ pytest_plugins = ["pytester"]
 
 
 def test_the_fixture_is_there_for_the_tests_of_others(pytester: pytest.Pytester) -> None:
-    blocks = re.findall(r"^```python\n(.*?)^```$", (ROOT / "docs/guide/testing.md").read_text(), re.M | re.S)
-    (test,) = (block for block in blocks if "def test_" in block)
+    (test,) = (block for block in examples("docs/guide/testing.md") if "def test_" in block)
     seed = "import os, pytest\n\n@pytest.mark.testbed(seed=7)\ndef test_options(testbed):\n    assert os.environ['MAAS_URL'] == testbed.maas_url\n"
     pytester.makepyfile("from palette_maas import maas\n\n" + test + "\n" + seed)
     pytester.runpytest_subprocess("--strict-markers").assert_outcomes(passed=2)

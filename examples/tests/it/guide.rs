@@ -1,4 +1,4 @@
-//! The Rust examples of `docs/guide` run as they stand; only the addresses are those of simulated servers. `build.rs` collects them.
+//! Runs every Rust example in the manual against the simulator. `build.rs` collects the examples.
 
 #![allow(clippy::unwrap_used)]
 
@@ -16,7 +16,7 @@ fn file(name: &str) -> &'static str {
     format!("{}/{name}", env!("CARGO_TARGET_TMPDIR")).leak()
 }
 
-/// Examples read documents where they stand, which is beside `cluster.yaml`.
+/// The test of one page. It runs in `examples/`, so the examples can read `cluster.yaml`.
 macro_rules! page {
     ($name:ident, $examples:block) => {
         #[tokio::test]
@@ -36,3 +36,10 @@ macro_rules! page {
 }
 
 include!(concat!(env!("OUT_DIR"), "/guide.rs"));
+
+#[test]
+fn the_main_pages_have_examples() {
+    for page in ["clusters", "machines"] {
+        assert!(PAGES.contains(&page), "{page}.md has no Rust example");
+    }
+}
