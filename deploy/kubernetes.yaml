@@ -1,10 +1,13 @@
-# Keeps the machine pools of a document as described, also after it has changed. In the namespace where it shall run:
+# Runs `palette-maas apply --watch`, which keeps the machine pools in pools.yaml up to date and reloads the file when it changes.
+#
+# Build the image with `make image`, which writes target/packages/palette-maas-image.tar. Load that file on your nodes, or push
+# the image to your own registry and change `image` below. Then run these commands in the target namespace:
 #
 #   kubectl create secret generic palette-maas --from-literal=MAAS_URL=https://maas.example.com/MAAS --from-literal=MAAS_API_KEY=…
 #   kubectl create configmap palette-maas --from-file=pools.yaml
 #   kubectl apply -f kubernetes.yaml
 #
-# It has no rights in this cluster, and no token to ask for anything.
+# The pod has no service account token, and needs no permissions in the cluster where it runs.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -13,7 +16,7 @@ metadata:
     app.kubernetes.io/name: palette-maas
 spec:
   replicas: 1
-  # The old one ends before the new one begins.
+  # Stop the old pod before starting the new one, so that only one process manages the machine pools.
   strategy:
     type: Recreate
   selector:
@@ -32,7 +35,8 @@ spec:
           type: RuntimeDefault
       containers:
         - name: palette-maas
-          image: ghcr.io/palette-maas/palette-maas:0.1.0
+          image: localhost/palette-maas:0.1.0
+          imagePullPolicy: IfNotPresent
           args: [apply, /pools/pools.yaml, --watch, --yes, --listen, "0.0.0.0:9090"]
           envFrom:
             - secretRef:
@@ -60,7 +64,7 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            # The whole folder: a single file would stay as it was when the container began.
+            # Mount the whole folder: Kubernetes does not update a file that is mounted with subPath.
             - name: pools
               mountPath: /pools
               readOnly: true

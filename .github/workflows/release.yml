@@ -16,6 +16,8 @@ concurrency:
 
 env:
   RUSTUP_TOOLCHAIN: "1.95.0"
+  # The sources name no repository. Published packages name the one in which this workflow runs.
+  REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
 
 defaults:
   run:
@@ -71,6 +73,7 @@ jobs:
         run: sudo apt-get update && sudo apt-get install --yes "$NEEDS"
         env:
           NEEDS: ${{ matrix.needs }}
+      - run: python3 tests/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
       - run: make packages
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -132,7 +135,8 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-      - run: cargo publish --dry-run --workspace --locked
+      - run: python3 tests/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
+      - run: cargo publish --dry-run --workspace --locked --allow-dirty
 
   # Each of these can be run again: what is on the registry already is left out.
   pypi:
@@ -230,7 +234,7 @@ jobs:
       - run: podman login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
         env:
           TOKEN: ${{ github.token }}
-      - run: bash tests/packages/publish-image.sh images/*/palette-maas-image.tar
+      - run: bash tests/packages/publish-image.sh "ghcr.io/$GITHUB_REPOSITORY" images/*/palette-maas-image.tar
 
   crates-io:
     name: publish on crates.io
@@ -244,6 +248,7 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - run: python3 tests/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
       - run: bash tests/packages/publish-crates.sh
         env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}

@@ -75,7 +75,7 @@ export function copied<Document extends object>(document: Document, copy: Docume
   return copy;
 }
 
-/** A cluster as a user describes it; [`cluster.yaml`](https://github.com/palette-maas/palette-maas/blob/main/examples/cluster.yaml) explains every field. */
+/** A cluster as a user describes it; `examples/cluster.yaml` in the repository explains every field. */
 export interface ClusterDocument extends ClusterFields {
   /** Version of this shape: 1. */
   schema_version: number;
@@ -131,7 +131,7 @@ export class ClusterDocument extends Written<ClusterFields> {
   }
 }
 
-/** A private cloud gateway as a user describes it; [`gateway.yaml`](https://github.com/palette-maas/palette-maas/blob/main/examples/gateway.yaml) explains every field. */
+/** A private cloud gateway as a user describes it; `examples/gateway.yaml` in the repository explains every field. */
 export interface GatewayDocument extends GatewayFields {
   /** Version of this shape: 1. */
   schema_version: number;

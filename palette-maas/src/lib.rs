@@ -1,25 +1,27 @@
-//! SDK for Kubernetes on bare metal: Canonical MAAS owns the machines, Spectro Cloud Palette owns the clusters.
+//! An SDK for Kubernetes on bare metal, with Canonical MAAS and Spectro Cloud Palette or Cluster API.
 //!
-//! This crate re-exports the parts under one name, by feature:
+//! | Module | Cargo feature | Purpose |
+//! |---|---|---|
+//! | [`maas`] | `maas` | Typed client for the MAAS API 2.0 |
+//! | [`palette`] | `palette` | Typed client for the Palette API |
+//! | [`driver`] | `driver` | Creates, updates and deletes clusters, gateways and machine pools from YAML documents |
+//! | [`lifecycle`] | `lifecycle` | Validates changes and plans rollouts, without any I/O |
+//! | [`cluster_api`] | `cluster-api` | Converts cluster documents to and from Cluster API manifests |
+//! | [`testbed`] | `testbed` | Simulates MAAS and Palette on the loopback interface, for tests |
 //!
-//! | module | feature | crate | what it is |
-//! |---|---|---|---|
-//! | `maas` | `maas` | `maas-client` | typed client for the MAAS API 2.0 |
-//! | `palette` | `palette` | `palette-client` | typed client for the Palette API |
-//! | `lifecycle` | `lifecycle` | `lifecycle-core` | the pure engine: validate, admit, decide, preview, plan the network |
-//! | `cluster_api` | `cluster-api` | `cluster-api` | a cluster document as manifests for Cluster API, and back |
-//! | `driver` | `driver` | `lifecycle-driver` | carries plans out and watches them |
-//! | `testbed` | `testbed` | `testbed` | simulated MAAS and Palette servers on loopback |
+//! Every feature in the table except `testbed` is enabled by default. The features `maas-api`, `palette-api` and `driver-api`
+//! provide the same modules without `reqwest` and without a TLS provider. Both clients and the driver return [`Error`].
 //!
-//! All but `testbed` are on by default. `maas-api`, `palette-api` and `driver-api` bring the same modules without `reqwest` and without a provider for
-//! TLS. [`Error`] and its codes are those of every client and of the driver.
+//! # Example
+//!
+//! List the machines that are ready to be allocated:
 //!
 //! ```no_run
 //! # #[cfg(feature = "maas")]
 //! # async fn example() -> Result<(), palette_maas::Error> {
 //! use palette_maas::maas;
 //!
-//! let maas = maas::Client::from_env()?; // MAAS_URL and MAAS_API_KEY
+//! let maas = maas::Client::from_env()?; // Reads MAAS_URL and MAAS_API_KEY.
 //! let ready = maas::MachineFilter::new().status(maas::NodeStatus::Ready);
 //! for machine in maas.machines().list(&ready).await? {
 //!     println!("{} has {} cores", machine.hostname, machine.cpu_count);
@@ -28,32 +30,39 @@
 //! # }
 //! ```
 //!
-//! The guides have an example for every everyday task: [machines], [clusters], [pools of machines][pools], [gateways], [tests][testing].
-//!
-//! [machines]: https://github.com/palette-maas/palette-maas/blob/main/docs/guide/machines.md
-//! [clusters]: https://github.com/palette-maas/palette-maas/blob/main/docs/guide/clusters.md
-//! [pools]: https://github.com/palette-maas/palette-maas/blob/main/docs/guide/machine-pools.md
-//! [gateways]: https://github.com/palette-maas/palette-maas/blob/main/docs/guide/gateways.md
-//! [testing]: https://github.com/palette-maas/palette-maas/blob/main/docs/guide/testing.md
+//! The guides in the repository's `docs/guide` folder have Rust examples for machines, clusters, machine pools, gateways and tests.
 
+// The table links to modules that exist only with their feature.
+#![cfg_attr(
+    not(all(feature = "driver", feature = "cluster-api", feature = "testbed")),
+    allow(rustdoc::broken_intra_doc_links)
+)]
+
+#[doc(inline)]
 #[cfg(feature = "cluster-api")]
 pub use cluster_api;
+#[doc(inline)]
 #[cfg(feature = "lifecycle")]
 pub use lifecycle_core as lifecycle;
+#[doc(inline)]
 #[cfg(feature = "driver-api")]
 pub use lifecycle_driver as driver;
+#[doc(inline)]
 #[cfg(feature = "maas-api")]
 pub use maas_client as maas;
+#[doc(inline)]
 #[cfg(feature = "palette-api")]
 pub use palette_client as palette;
+#[doc(inline)]
 pub use sdk_transport::{
     Clock, Error, ErrorKind, List, Patch, RetryPolicy, Secret, TlsOptions, WaitOptions,
     WaitProgress, call::Call,
 };
+#[doc(inline)]
 #[cfg(feature = "testbed")]
 pub use testbed;
 
-/// The simulated clock of a testbed as the clock of a client, so that its waiters wait in simulated time.
+/// Returns the simulator's clock. A client that uses this clock waits and times out in simulated time.
 #[cfg(feature = "testbed")]
 pub fn simulated_clock(testbed: &testbed::Testbed) -> Clock {
     let now = testbed.clock();

@@ -18,9 +18,9 @@ trap 'rm -rf "$work"' EXIT
 bash tests/packages/pack-command.sh "$work"
 program=$work/palette-maas-linux-$processor
 version=$(bash tests/packages/version.sh)
-python tests/packages/image.py "$program" "${processor/x64/amd64}" "ghcr.io/palette-maas/palette-maas:$version" "$file" \
+python tests/packages/image.py "$program" "${processor/x64/amd64}" "localhost/palette-maas:$version" "$file" \
     --created "$(git log -1 --format=%cI)" \
-    --label org.opencontainers.image.source=https://github.com/palette-maas/palette-maas \
+    ${REPOSITORY_URL:+--label "org.opencontainers.image.source=$REPOSITORY_URL"} \
     --label org.opencontainers.image.licenses=Apache-2.0 \
     --label "org.opencontainers.image.version=$version" \
     --label "org.opencontainers.image.revision=$(git rev-parse HEAD)"

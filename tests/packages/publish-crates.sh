@@ -12,8 +12,8 @@ while true; do
         cargo info --quiet --registry crates-io "$crate@$version" >/dev/null 2>&1 || missing+=("--package=$crate")
     done
     [ ${#missing[@]} -gt 0 ] || break
-    # Compiled they were before anything was published.
-    if ! cargo publish --locked --no-verify "${missing[@]}" 2>&1 | tee "$log"; then
+    # An earlier job compiled the crates. The checkout is dirty because set_repository.py has edited it.
+    if ! cargo publish --locked --allow-dirty --no-verify "${missing[@]}" 2>&1 | tee "$log"; then
         grep -q 'status 429' "$log" || exit 1
         sleep 600
     fi

@@ -1,9 +1,12 @@
 #!/usr/bin/env bash
-# Publishes the container images in these files under one name: who pulls it gets that of his processor. Options for `podman manifest push`
-# can stand in OPTIONS, and another registry in REGISTRY.
+# Usage: publish-image.sh NAME FILE...
+# Publishes the container images in the files as one multi-architecture image. NAME includes the registry, but no tag.
+# OPTIONS can hold options for `podman manifest push`.
 set -euo pipefail
 version=$(bash "$(dirname "$0")/version.sh")
-name=${REGISTRY:-ghcr.io}/palette-maas/palette-maas
+# Image names are lowercase, but the names of GitHub repositories need not be.
+name=${1,,}
+shift
 podman manifest rm "$name:$version" 2>/dev/null || true
 podman manifest create "$name:$version"
 for image; do

@@ -11,7 +11,7 @@ versions() {
     for file in package.json bindings-node/package.json; do
         sed -nE "s|^  \"version\": \"(.*)\",|$file: \1|p" "$file"
     done
-    sed -nE 's|.* image: ghcr.io/.*:(.*)|deploy/kubernetes.yaml: \1|p' deploy/kubernetes.yaml
+    sed -nE 's|.* image: .*:(.*)|deploy/kubernetes.yaml: \1|p' deploy/kubernetes.yaml
 }
 
 if [ $# = 1 ]; then
@@ -20,7 +20,7 @@ if [ $# = 1 ]; then
     for folder in . bindings-node; do
         (cd "$folder" && npm version --no-git-tag-version --allow-same-version --silent "$1" >/dev/null)
     done
-    version=$1 perl -pi -e 's|(image: ghcr.io/.*:).*|$1$ENV{version}|' deploy/kubernetes.yaml
+    version=$1 perl -pi -e 's|( image: .*:).*|$1$ENV{version}|' deploy/kubernetes.yaml
     cargo update --workspace --quiet
 fi
 

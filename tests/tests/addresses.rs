@@ -1,0 +1,30 @@
+//! No file may send users to an address that the project does not own.
+
+#![allow(clippy::unwrap_used)]
+
+use std::{fs, path::Path, process::Command};
+
+#[test]
+fn no_tracked_file_names_an_address_that_is_not_ours() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let hosts = [
+        "github.com/",
+        "github.com:",
+        "github:",
+        "ghcr.io/",
+        "githubusercontent.com/",
+    ];
+    let addresses = hosts.map(|host| format!("{host}palette-maas"));
+    let mut git = Command::new("git");
+    let listed = git.args(["ls-files", "-z"]).current_dir(&root).output();
+    let listed = String::from_utf8(listed.unwrap().stdout).unwrap();
+    assert!(listed.contains("README.md"), "this test needs a Git clone");
+    let names_one = |file: &&str| {
+        // A deleted file is listed until its deletion is staged.
+        let bytes = fs::read(root.join(file)).unwrap_or_default();
+        let mut addresses = addresses.iter();
+        addresses.any(|address| memchr::memmem::find(&bytes, address.as_bytes()).is_some())
+    };
+    let found: Vec<&str> = listed.split_terminator('\0').filter(names_one).collect();
+    assert!(found.is_empty(), "{found:?} name one of {addresses:?}");
+}
