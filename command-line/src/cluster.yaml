@@ -1,5 +1,6 @@
-# A Kubernetes cluster on bare metal. `palette-maas check FILE` says what is missing, `palette-maas apply FILE` creates it.
-# All fields: https://github.com/palette-maas/palette-maas/blob/main/examples/cluster.yaml
+---
+# A Kubernetes cluster on bare metal. Run `palette-maas check FILE` to validate it, and `palette-maas apply FILE` to create it.
+# For all fields, see docs/reference/cluster.md in the palette-maas repository.
 schema_version: 1
 
 # Lower-case letters, digits and dashes.

@@ -46,7 +46,7 @@ async fn init(session: &Session, file: &Path) -> Result<(), Stop> {
     let driver = session.servers()?.driver()?;
     say!("An empty line takes what stands in brackets, `<` goes back.");
     let gateway = driver.guide_gateway(ask).await?;
-    save(session, file, &write(&gateway)?)?;
+    save(session, file, &format!("---\n{}", write(&gateway)?))?;
     say!("Next: palette-maas apply {}", file.display());
     Ok(())
 }

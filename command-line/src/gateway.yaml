@@ -1,5 +1,7 @@
-# A private cloud gateway: the nodes through which Palette reaches MAAS. `palette-maas apply FILE` installs it.
-# `palette-maas gateway init` asks for each value instead.
+---
+# A Private Cloud Gateway, through which Palette reaches MAAS. Run `palette-maas apply FILE` to install it.
+# To be prompted for each value instead, run `palette-maas gateway init`.
+# For all fields, see docs/reference/gateway.md in the palette-maas repository.
 schema_version: 1
 
 # Lower-case letters, digits and dashes. The documents of clusters name the gateway by it.

@@ -132,6 +132,13 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     code
 }
 
+/// Returns the definitions of all commands, including the API commands. The CLI reference is generated from them.
+#[doc(hidden)]
+#[must_use]
+pub fn definitions() -> clap::Command {
+    completion::whole()
+}
+
 /// Prints help, the version or, in a line, what is wrong with the arguments.
 pub(crate) fn refuse(error: &clap::Error) -> u8 {
     let is_help = matches!(

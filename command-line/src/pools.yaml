@@ -1,5 +1,7 @@
-# Machines of a MAAS region without Palette and without Kubernetes: so many, with this image. `palette-maas apply FILE` gets them, replaces
-# outdated ones, and gives surplus ones back. All fields: https://github.com/palette-maas/palette-maas/blob/main/examples/pools.yaml
+---
+# Machine pools: groups of MAAS machines that run the same image. They need neither Palette nor Kubernetes.
+# `palette-maas apply FILE` deploys missing machines, replaces outdated machines and releases surplus machines.
+# For all fields, see docs/reference/pools.md in the palette-maas repository.
 schema_version: 1
 
 # Lower-case letters, digits and dashes. It is written on the machines in MAAS: whose they are.

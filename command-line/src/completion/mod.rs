@@ -61,7 +61,7 @@ fn registration(shell: Shell) -> Vec<u8> {
 }
 
 /// The command with every call of MAAS and Palette.
-fn whole() -> Command {
+pub(crate) fn whole() -> Command {
     Arguments::command()
         .mut_subcommand("maas", |_| calls::command::<maas_client::Client>("maas"))
         .mut_subcommand("palette", |_| {

@@ -110,6 +110,26 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn files_from_init_can_be_concatenated() {
+    let testbed = Testbed::builder().healthy(true).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let mut all = Vec::new();
+    for kind in ["cluster", "gateway", "pools"] {
+        assert_eq!(run(at(&testbed, folder.path(), &["init", kind])).await.0, 0);
+        all.extend(std::fs::read(folder.path().join(format!("{kind}.yaml"))).unwrap());
+    }
+    let input = folder.path().join("all");
+    std::fs::write(&input, all).unwrap();
+    let mut check = at(&testbed, folder.path(), &["check", "-f", "-"]);
+    check.stdin(std::fs::File::open(input).unwrap());
+    let (code, out, err) = run(check).await;
+    assert_eq!(code, 0, "{out}{err}");
+    for name in ["cluster edge-lab", "gateway maas-gateway-2", "pools lab"] {
+        assert!(format!("{out}{err}").contains(name), "{out}{err}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn one_that_fails_does_not_hide_the_others() {
     let testbed = Testbed::builder()
         .speed(3000.0)

@@ -48,7 +48,7 @@ fn schema_fields() -> BTreeSet<String> {
     ))
 }
 
-fn fields_of(schema: &str) -> BTreeSet<String> {
+pub(crate) fn fields_of(schema: &str) -> BTreeSet<String> {
     let schema: Value = serde_json::from_str(schema).unwrap();
     let mut found = BTreeSet::new();
     fields(&schema, &schema, "", &mut found);

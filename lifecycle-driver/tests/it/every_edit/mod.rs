@@ -41,12 +41,18 @@ fn every_field_is_explained_in_its_example() {
     let cluster = CLUSTER_FIELDS.iter().map(|field| (field.path, EXAMPLE));
     let example = include_str!("../../../../examples/pools.yaml");
     let pools = POOLS_FIELDS.iter().map(|(field, _)| (*field, example));
+    let schema = include_str!("../../../../lifecycle-core/schemas/gateway-document.json");
+    let gateway = crate::edits::fields_of(schema);
+    let example = include_str!("../../../../examples/gateway.yaml");
+    let gateway = gateway.iter().map(|field| (field.as_str(), example));
     let is_explained = |(field, example): &(&str, &str)| {
         let name = field.rsplit('/').next().unwrap();
         let mut words = example.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
         words.any(|word| word == name)
     };
-    let missing = cluster.chain(pools).filter(|it| !is_explained(it));
+    let mut fields: Vec<(&str, &str)> = cluster.chain(pools).collect();
+    fields.extend(gateway);
+    let missing = fields.into_iter().filter(|it| !is_explained(it));
     let missing: Vec<&str> = missing.map(|(field, _)| field).collect();
     assert!(missing.is_empty(), "examples/ lacks {missing:?}");
 }
