@@ -1,18 +1,18 @@
 # yaml-language-server: $schema=../lifecycle-core/schemas/cluster-document.json
 #
-# A Kubernetes cluster on bare metal: what it is called, which MAAS machines it takes, and how it is looked after.
-# The first line lets an editor complete and check this file.
+# A bare-metal Kubernetes cluster. Create or update it with `palette-maas apply cluster.yaml`.
+# The first line of this file enables completion and validation in editors.
 #
-# Addresses and keys are not written here. They come from the environment: MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY.
+# API URLs and keys come from the environment: MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY.
 schema_version: 1
 
-# Lower-case letters, digits and dashes. Clusters and gateways share one set of names.
+# Use lowercase letters, digits and dashes. A cluster cannot have the same name as a gateway.
 name: edge-lab
 description: Three control-plane nodes and two workers on machines of the lab
 tags: ["env:lab", "team:platform"]
 
-# The cluster profile holds the layers of the cluster: operating system, Kubernetes, network, storage.
-# A pack override replaces the values of one layer for this cluster only; it is the text of that pack's values.yaml.
+# The cluster profile holds the packs for the operating system, Kubernetes, networking and storage.
+# Each entry under `packs` replaces that pack's values.yaml, for this cluster only.
 cluster_profile:
   name: maas-infra
   version: 1.0.0
@@ -23,58 +23,66 @@ cluster_profile:
           podCIDR: "10.244.0.0/16"
           serviceClusterIpRange: "10.96.0.0/12"
 
-# Palette reaches MAAS through a private cloud gateway. The account is created, and checked, if there is none of this name.
+# Palette reaches MAAS through this cloud account and its Private Cloud Gateway.
+# If the account does not exist, `apply` validates the MAAS credentials and creates it.
 cloud_account:
   name: maas-lab
   gateway: maas-gateway
 
-# The DNS domain in MAAS in which the cluster's endpoint gets its name. It cannot change later.
+# The DNS domain in MAAS for the name of the cluster's API server. You cannot change the domain later.
 domain: lab.test
 
-# The profile's operating-system pack decides which image is deployed; naming it lets MAAS be asked for it before anything begins.
+# The OS pack of the cluster profile determines which image Palette deploys.
+# If you name the image here too, `check` and `apply` first verify that MAAS has it.
 image: ubuntu/jammy
 
-# As in the profile. With it, version rules are checked before anything is sent: one minor version at a time, workers never ahead.
+# Must match the version in the cluster profile. If you set it, `apply` checks the version rules before it sends a
+# change: upgrades move one minor version at a time, and workers are never newer than the control plane.
 kubernetes_version: "1.32.8"
 
-# Public keys only.
+# Public SSH keys that can log in to the nodes.
 ssh_keys:
   - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAbcdefghijklmnopqrstuvwxyz0123456789ABCDEF operator@lab.test
 ntp_servers: [ntp.ubuntu.com]
 
-# Have MAAS make VM hosts of the cluster's servers. Needs a network plugin that leaves their own network alone, such as Cilium.
+# Register the cluster's machines as MAAS VM hosts.
+# VM hosts require a network plugin that does not interfere with the host network, such as Cilium.
 # vm_hosts: true
 
-# These ranges must not touch each other. A cluster needs one address per node and one for its endpoint, and one more while it is rolled.
+# The three ranges must not overlap. In the machine subnet, the cluster needs one IP address per node, one for the API
+# server, and one more during a rolling update.
 network:
   machine_subnet: 10.10.0.0/24
   pod_cidr: 10.244.0.0/16
   service_cidr: 10.96.0.0/12
 
 control_plane:
-  # 1, 3, 5 or 7: an even number tolerates no more failures than the odd one below it.
+  # 1, 3, 5 or 7 nodes. An even number of nodes tolerates no more failures than the next lower odd number.
   size: 3
   machines:
-    # A machine must meet all of this. Nodes are spread over the zones; leave availability_zones out to take any.
+    # A machine must meet all of these constraints. Nodes are spread across the listed zones.
+    # Omit availability_zones to allow any zone.
     resource_pool: default
     availability_zones: [default, zone-a, zone-b]
     min_cpu: 4
     min_memory_mib: 8192
     min_disk_gb: 100
-  # Run the nodes from memory: nothing is written to their disks. Only through Cluster API; needs 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1.
+  # Run the nodes from memory, without writing to their disks (Cluster API only).
+  # Requires 16 GiB of memory, and at least MAAS 3.5.10, 3.6.3 or 3.7.1.
   # in_memory: true
-  # Or make the nodes virtual machines on the servers of a cluster that has `vm_hosts: true`: as large as `machines` says, in the resource pool and
-  # the zones of those servers.
+  # Run the nodes as virtual machines, hosted by another cluster that has `vm_hosts: true`.
+  # `machines` then sets the size of each VM, and the resource pool and zones of the VM hosts.
   # on_vm_hosts: true
-  # Expand First adds a new node before it removes an old one and needs a spare machine; Contract First needs none, but goes below the
-  # size for a while, and needs at least 3 nodes.
+  # Expand First adds a new node before it removes an old node, so it requires a spare machine.
+  # Contract First removes the old node first. It requires no spare machine, but at least 3 nodes.
   rolling_update: expand_first
-  # Allow workers on the control plane: its nodes then run workloads too.
+  # Set to true to schedule ordinary workloads on the control-plane nodes.
   allow_workloads: false
 
 workers:
   - name: workers
-    # With min_size and max_size beside it this is where the pool begins; an autoscaler in the cluster decides from then on.
+    # Number of nodes. If you also set min_size and max_size, this is only the initial size.
+    # An autoscaler in the cluster then controls the number of nodes.
     size: 2
     machines:
       resource_pool: pool-a
@@ -83,27 +91,30 @@ workers:
       min_memory_mib: 16384
       min_disk_gb: 100
     rolling_update: expand_first
-    # Without a spare machine: wait (the default), fallback_contract, or refuse.
+    # Without a spare machine, Expand First can wait for one (wait, the default), use Contract First for this update
+    # (fallback_contract), or reject the update (refuse). Palette itself always waits.
     on_no_spare: wait
-    # Nodes that go first when the pool gets smaller, by their host names. Without it Palette chooses.
+    # Hostnames of the nodes to remove first when you scale the pool down. By default, Palette chooses the nodes.
     # remove_first: [node09]
     labels:
       lab.test/tier: standard
 
-# With several worker pools: whose nodes get a new version first, each pool after the one before it is done. Without it Palette chooses.
+# Upgrade the worker pools one after another, in this order. By default, Palette chooses the order.
 # update_order: [canary, workers]
 
-# `apply` does not begin if more machines in use would be lost: one wrong word can replace all nodes.
+# Make `apply` fail, before any change, if it would release or redeploy more than this number or percentage of the
+# in-use machines. This limit guards against a typo that would replace every node.
 # max_lost: 20%
 
-# Without Palette, Cluster API can carry the cluster out: `palette-maas manifests` writes what it needs. It has no profile that installs things, so
-# a network plugin is named here, as a file beside this one. `managed_by: cluster_api` makes cluster_profile and cloud_account superfluous.
+# Cluster API only: manifests to install in the new cluster, such as a network plugin. Paths are relative to this file.
+# To use Cluster API instead of Palette, set `managed_by: cluster_api` and omit cluster_profile and cloud_account.
+# `palette-maas manifests` converts this file to Cluster API manifests.
 # addons: [calico.yaml]
 
-# What Palette does with the running cluster. Schedules are cron expressions: minute hour day-of-month month day-of-week.
+# Tasks that Palette runs on a schedule. Schedules are cron expressions: minute hour day-of-month month day-of-week.
 features:
   machine_management:
-    # Security patches of the operating system, Sundays at three.
+    # Install OS security patches every Sunday at 03:00.
     schedule: "0 3 * * 0"
     reboot_if_required: true
   scan_policy:
@@ -120,34 +131,34 @@ features:
     namespaces: [default, kube-system]
     include_all_disks: true
 
-# Fields that are needed less often, by the part that has them:
+# Less common fields, grouped by section. docs/reference/cluster.md gives the type and default of every field.
 #
 # cluster_profile
-#   uid                        In place of name and version.
-#   variables                  Values of the profile's variables, by their names.
-#   tag                        Of one of the packs: its version, if not as in the profile.
+#   uid                        Selects the profile by UID instead of by name and version.
+#   variables                  Values for the profile's variables, by variable name.
+#   tag                        In an entry of `packs`: the pack version, if it differs from the profile.
 # network
-#   vip                        An address for the API server, in the machine subnet. Only the check of addresses reads it.
-#   node_mask                  The prefix length of one node's part of the pods' range: 24, for IPv6 64.
-#   routable_pods              Whether pods of several clusters share one routed network, so that their ranges must differ.
-# machines, of any pool
-#   arch                       amd64 or arm64. Palette does not choose machines by it: use a tag or a resource pool.
-#   spread_by                  How the tags of MAAS begin that name a finer place than a zone, such as "rack-". Only the engine reads it.
-# any pool
-#   taints                     Of its nodes, each with key, value and effect.
-#   max_unhealthy              No node is replaced for its health while more than so many, or this share, are unhealthy. Not through Palette.
-#   drain_deadline_s           How long draining a node may take. Not through Palette.
-#   on_drain_deadline          What happens then: wait, or force to go on whatever disruption budgets say. Not through Palette.
-#   erase                      How MAAS erases the disks of a machine that goes: none, quick or secure. Only the engine reads it.
-# the control plane
-#   allow_large_control_plane  Lets Palette run 7 nodes.
-# a pool of workers
-#   rolling_update             Also your own numbers: {custom: {max_surge: 2, max_unavailable: 1}}.
-#   max_parallel               How many nodes are replaced at a time. Palette goes by the rolling update alone.
-#   node_repave_interval_s     The least time between two replaced nodes.
-#   skip_update                Outdated nodes stay as they are, until this is false again.
+#   vip                        IP address for the API server, in the machine subnet. Used only by the address check.
+#   node_mask                  Prefix length of each node's pod range. Default: 24 for IPv4, 64 for IPv6.
+#   routable_pods              Set to true if clusters share a routed pod network, so their pod ranges must differ.
+# machines (in any pool)
+#   arch                       amd64 or arm64. Palette does not allocate by architecture: use a tag or resource pool.
+#   spread_by                  Prefix of the MAAS tags to spread nodes across, such as "rack-". Used only for planning.
+# control_plane and workers
+#   taints                     Node taints, each with a key, value and effect.
+#   max_unhealthy              Stop replacing unhealthy nodes above this number or percentage. Palette ignores it.
+#   drain_deadline_s           Maximum time to drain a node, in seconds. Palette ignores it.
+#   on_drain_deadline          After the deadline: wait, or force (disregard disruption budgets). Palette ignores it.
+#   erase                      How to erase disks on release: none, quick or secure. Used only for planning.
+# control_plane
+#   allow_large_control_plane  Allows 7 control-plane nodes with Palette.
+# workers
+#   rolling_update             Also accepts custom limits: {custom: {max_surge: 2, max_unavailable: 1}}.
+#   max_parallel               Maximum number of nodes to replace at a time. Palette uses only rolling_update.
+#   node_repave_interval_s     Minimum time between two node replacements, in seconds.
+#   skip_update                Keeps outdated nodes until you set the field back to false.
 # machine_management
-#   patch_on_boot              Patch once, when a node first boots.
+#   patch_on_boot              Installs OS patches when a node first boots.
 # backup_policy
-#   prefix                     What the names of backups begin with.
-#   include_cluster_resources  Objects outside of namespaces: always, never, or auto for those that belong to what is backed up.
+#   prefix                     Prefix for backup names.
+#   include_cluster_resources  Back up cluster-scoped objects: always, never, or auto (only related objects).

@@ -1,71 +1,80 @@
 # yaml-language-server: $schema=../lifecycle-core/schemas/pools-document.json
 #
-# Machines of a MAAS region without Palette and without Kubernetes: so many, with this image. `palette-maas apply pools.yaml` gets them, replaces
-# those that are outdated, and gives surplus ones back. It can be repeated at any time.
+# Machine pools: groups of MAAS machines that run the same image. They require neither Palette nor Kubernetes.
+# `palette-maas apply pools.yaml` deploys missing machines, replaces outdated machines and releases surplus machines.
+# You can run the command again at any time.
 schema_version: 1
 
-# Written on the machines in MAAS, so that everybody sees whose they are.
+# `apply` records this name on each machine in MAAS, so that other users can see what manages the machine.
 name: lab
 
-# The machines are workers of this Kubernetes cluster, which `user_data` has them join: their nodes are drained before they go.
+# Set this field if the machines are Kubernetes workers. Each node is then drained before its machine is released.
+# Your `user_data` must join the machines to the cluster.
 # kubernetes: {kubeconfig: workers.kubeconfig, context: lab}
 
-# `apply` does not begin if more machines in use would be lost: one wrong word can replace all of them.
+# Make `apply` fail, before any change, if it would release or redeploy more than this number or percentage of the
+# in-use machines. This limit guards against a typo that would replace every machine.
 # max_lost: 20%
 
-# So many machines of all pools MAAS deploys at a time: as many as its network and its image servers bear.
+# Maximum number of simultaneous deployments across all pools. Lower it if your network or image servers are slow.
 max_concurrent_deploys: 10
 
 pools:
   - name: storage
     size: 3
-    # A machine must meet all of this; every condition can be left out. Machines are spread over the zones.
+    # A machine must meet all of these constraints. Each constraint is optional.
+    # Machines are spread across the listed zones.
     machines:
       resource_pool: pool-a
       availability_zones: [default, zone-a, zone-b]
       min_cpu: 2
-      # Further conditions: min_memory_mib, min_disk_gb, tags, and arch as MAAS writes it (amd64/generic).
-    # With both, `palette-maas pools scale lab 5` gives the pool another size without this document.
+      # You can also set min_memory_mib, min_disk_gb, tags and arch (in MAAS format, such as amd64/generic).
+    # If you set both limits, `palette-maas pools scale lab 5` can resize the pool without editing this file.
     # min_size: 1
     # max_size: 5
-    # Machines with another image or other user data are outdated.
+    # Changing the image or the user data replaces the pool's machines.
     image: ubuntu/jammy
-    # Run it from memory: nothing is written to the disks. Needs 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1.
+    # Run the image from memory, without writing to the disks.
+    # Requires 16 GiB of memory, and at least MAAS 3.5.10, 3.6.3 or 3.7.1.
     # in_memory: true
-    # A file beside this document, or the text itself.
+    # cloud-init user data, either inline or as a path relative to this file.
     user_data: |
       #cloud-config
       packages: [lvm2]
-    # Contract First gives a machine back before it takes another one. Expand First, the default, needs a spare machine.
-    # Your own numbers: {custom: {max_surge: 2, max_unavailable: 1}}.
+    # Contract First releases an old machine before it allocates a new machine. Expand First, the default, allocates
+    # first, so it requires a spare machine. For custom limits, use {custom: {max_surge: 2, max_unavailable: 1}}.
     rolling_update: contract_first
-    # What a machine has to pass before it is installed, by the names or tags of MAAS's testing scripts. One that fails is marked as broken, and
-    # another one is taken. Needs an administrator's key.
+    # MAAS testing scripts, by name or tag, that a machine must pass before it is deployed. If a machine fails, `apply`
+    # marks it as Broken and allocates another machine. Requires an admin API key.
     # tests: [smartctl-validate, stress-ng-cpu-long]
-    # With Contract First: each server is installed anew itself, instead of another one taking its place. Needs an administrator's key.
+    # Redeploy each outdated machine instead of allocating a different machine.
+    # Requires Contract First and an admin API key.
     same_machine: true
-    # Disks whose content survives that, by the names that MAAS shows when the pool first takes the server.
+    # Disks whose data survives a redeployment. Use the names that MAAS shows when the machine first joins the pool.
     # keep_disks: [sdb]
-    # A deployed machine counts when this port answers. A new one that takes longer is given back, and another one is tried.
-    # One in use that stops answering is left as it is, or replaced after `replace_after_s`.
+    # Readiness check: a deployed machine is ready when this TCP port accepts connections.
+    # If a new machine is not ready after `within_s` seconds, `apply` releases it and tries another machine.
+    # An in-use machine that becomes unreachable is replaced only if you set `replace_after_s`.
     # ready: {port: 22, within_s: 900, replace_after_s: 3600}
-    # What is done before that, each step after so many seconds of silence, if those before have not helped. `palette-maas repair` and `apply --watch` do it.
+    # Repair steps to try before an unreachable machine is replaced. `palette-maas repair` and `apply --watch` run them.
+    # Each step starts after the machine has been unreachable for that many seconds, if the earlier steps did not help.
     # repair:
     #   restart_after_s: 600
     #   power_cycle_after_s: 1800
     #   test_after_s: 2700
     #   tests: [smartctl-validate]
-    #   # If more machines are silent at once, none is touched: the network is the likelier cause.
+    #   # Repair nothing while more than this share of the machines is unreachable, because a network fault is likely.
     #   max_unhealthy: 40%
-    #   # Labels by which Kubernetes asks for a restart or another server.
+    #   # Kubernetes node labels that request a restart or a replacement.
     #   restart_label: nke.nvidia.com/reboot=requested-by-nvsentinel
     #   replace_label: nke.nvidia.com/terminate=requested-by-nvsentinel
-    # With `kubernetes`: so long the pods of a node get to leave it. Then the machine waits, or with `force` they are deleted.
+    # For Kubernetes workers: the maximum time to drain a node, in seconds.
+    # After the deadline, `wait` keeps waiting and `force` deletes the remaining pods.
     # drain_deadline_s: 900
     # on_drain_deadline: wait
-    # So many at a time.
+    # Maximum number of machines to replace at a time.
     max_parallel: 1
-    # How MAAS erases the disks of a machine that is given back: none, quick or secure.
+    # How MAAS erases the disks of a released machine: none, quick or secure.
     erase: none
   - name: compute
     size: 2

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A cluster from its document to its deletion, on simulated servers. On real ones: leave out the first two commands.
+# Creates, scales and deletes a cluster on the simulator.
+# To use your own MAAS and Palette, remove the `eval` and `trap` lines.
 set -euo pipefail
 cd "$(mktemp -d)"
 
@@ -13,7 +14,7 @@ palette-maas apply cluster.yaml --yes
 palette-maas status edge-lab
 (umask 077 && palette-maas kubeconfig edge-lab >edge-lab.kubeconfig)
 
-# One worker more. `plan` ends with 2 if something is to do, as Terraform's does.
+# Add a worker. Like Terraform, `plan --detailed-exitcode` exits with status 2 if there are changes to apply.
 sed -i '/name: workers/,/size/s/size: 1/size: 2/' cluster.yaml
 palette-maas plan cluster.yaml --detailed-exitcode || test $? = 2
 palette-maas apply cluster.yaml --yes
