@@ -4,6 +4,7 @@ use std::fmt;
 
 use call_definitions::{Deserialize, Setters, plain};
 use lifecycle_core::duration_text;
+use sdk_transport::{text::OneLine, write_escaped};
 use serde::Serialize;
 
 use crate::look::Look;
@@ -52,20 +53,20 @@ impl fmt::Display for AppliedCluster {
         let (name, time) = (&self.name, duration_text(self.duration_s));
         if self.is_new {
             let nodes = self.look.nodes.len();
-            write!(
+            write_escaped!(
                 f,
                 "{name} is running and healthy after {time}: {nodes} nodes"
             )?;
         } else if self.changes.is_empty() {
-            write!(f, "{name} is as described")?;
+            write_escaped!(f, "{name} is as described")?;
         } else {
-            write!(f, "{name} is as described after {time}")?;
+            write_escaped!(f, "{name} is as described after {time}")?;
         }
         self.changes
             .iter()
-            .try_for_each(|change| write!(f, "\n  {change}"))?;
+            .try_for_each(|change| write!(f, "\n  {}", OneLine(change)))?;
         self.warnings
             .iter()
-            .try_for_each(|warning| write!(f, "\n! {warning}"))
+            .try_for_each(|warning| write!(f, "\n! {}", OneLine(warning)))
     }
 }

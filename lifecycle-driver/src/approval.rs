@@ -8,6 +8,7 @@ use std::fmt;
 
 use lifecycle_core::ClusterSpec;
 use sdk_transport::Error;
+use sdk_transport::write_escaped;
 use serde_json::json;
 
 use crate::{APPROVAL_NEEDED, Problem};
@@ -50,7 +51,7 @@ impl Replacement {
 impl fmt::Display for Replacement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pools = self.0.iter().map(|(pool, by)| format!("{pool}={by}"));
-        f.write_str(&pools.collect::<Vec<_>>().join(" "))
+        write_escaped!(f, "{}", pools.collect::<Vec<_>>().join(" "))
     }
 }
 

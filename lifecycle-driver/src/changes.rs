@@ -3,6 +3,7 @@
 use std::fmt;
 
 use call_definitions::plain;
+use sdk_transport::write_escaped;
 use sdk_transport::{Error, ErrorKind};
 
 /// One difference.
@@ -83,12 +84,14 @@ impl fmt::Display for Change {
         match self {
             Self::Profile {
                 from, to, packs, ..
-            } => write!(f, "profile {from} → {to}: {}", packs.join(", "))?,
-            Self::Pool { pool, fields, .. } => write!(f, "pool {pool}: {}", fields.join(", "))?,
-            Self::Settings { fields, .. } => f.write_str(&fields.join(", "))?,
-            Self::NewPool { pool, size } => return write!(f, "new pool {pool} of {size}"),
+            } => write_escaped!(f, "profile {from} → {to}: {}", packs.join(", "))?,
+            Self::Pool { pool, fields, .. } => {
+                write_escaped!(f, "pool {pool}: {}", fields.join(", "))?
+            }
+            Self::Settings { fields, .. } => write_escaped!(f, "{}", fields.join(", "))?,
+            Self::NewPool { pool, size } => return write_escaped!(f, "new pool {pool} of {size}"),
             Self::RemovedPool { pool, size } => {
-                return write!(f, "without the pool {pool} of {size}");
+                return write_escaped!(f, "without the pool {pool} of {size}");
             }
         }
         f.write_str(if self.replaces_nodes() {

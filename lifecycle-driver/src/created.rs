@@ -3,6 +3,7 @@
 use std::fmt;
 
 use call_definitions::plain;
+use sdk_transport::write_escaped;
 use serde::Serialize;
 
 use crate::holder::{Holder, NODE};
@@ -188,9 +189,9 @@ impl Resource {
 
 impl fmt::Display for Resource {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.kind, self.name)?;
+        write_escaped!(f, "{} {}", self.kind, self.name)?;
         match &self.uid {
-            Some(uid) => write!(f, " ({uid})"),
+            Some(uid) => write_escaped!(f, " ({uid})"),
             None => f.write_str(" (asked for; not known whether it exists)"),
         }
     }
@@ -244,7 +245,7 @@ impl fmt::Display for Created {
             if i > 0 {
                 f.write_str("\n")?;
             }
-            write!(f, "{resource}: {}", resource.how_to_remove())?;
+            write_escaped!(f, "{resource}: {}", resource.how_to_remove())?;
         }
         Ok(())
     }

@@ -7,6 +7,7 @@ use call_definitions::plain;
 use lifecycle_core::{MachineStatus, Millis, duration_text};
 use maas_client::DnsResource;
 use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{text::OneLine, write_escaped};
 
 use crate::backend::{Backend, Next, Then};
 use crate::facts::maas::is_being_released;
@@ -60,20 +61,22 @@ impl fmt::Display for DeletionPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { name, machines, .. } = self;
         match (self.feasible(), &**machines) {
-            (false, _) => write!(f, "{name} cannot be deleted now")?,
-            (true, []) => write!(f, "{name} will be deleted; it has no machines")?,
-            (true, [machine]) => write!(f, "{name} will be deleted, and MAAS gets {machine} back")?,
+            (false, _) => write_escaped!(f, "{name} cannot be deleted now")?,
+            (true, []) => write_escaped!(f, "{name} will be deleted; it has no machines")?,
+            (true, [machine]) => {
+                write_escaped!(f, "{name} will be deleted, and MAAS gets {machine} back")?
+            }
             (true, all) => {
                 let count = all.len();
-                write!(
+                write_escaped!(
                     f,
                     "{name} will be deleted, and MAAS gets {count} machines back: "
                 )?;
-                f.write_str(&all.join(", "))?;
+                write_escaped!(f, "{}", all.join(", "))?;
             }
         }
         let mut blockers = self.blockers.iter();
-        blockers.try_for_each(|problem| write!(f, "\n  ✗ {problem}"))
+        blockers.try_for_each(|problem| write!(f, "\n  ✗ {}", OneLine(problem)))
     }
 }
 
@@ -101,7 +104,7 @@ pub struct DeletedCluster {
 /// How long it took, and what is left over.
 impl fmt::Display for DeletedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
+        write_escaped!(
             f,
             "{} is deleted after {}; ",
             self.name,
@@ -111,7 +114,7 @@ impl fmt::Display for DeletedCluster {
         match erased.count() {
             0 => {}
             1 => f.write_str("MAAS is still releasing 1 machine; ")?,
-            count => write!(f, "MAAS is still releasing {count} machines; ")?,
+            count => write_escaped!(f, "MAAS is still releasing {count} machines; ")?,
         }
         f.write_str(match (&*self.leftovers, &*self.dns_names, &*self.objects) {
             ([], [], []) => "nothing is left over",
@@ -121,7 +124,7 @@ impl fmt::Display for DeletedCluster {
         })?;
         let left = self.leftovers.iter().chain(&self.dns_names);
         let mut left = left.chain(&self.objects);
-        left.try_for_each(|leftover| write!(f, "\n  {leftover}"))
+        left.try_for_each(|leftover| write!(f, "\n  {}", OneLine(leftover)))
     }
 }
 
@@ -136,7 +139,7 @@ pub struct Leftover {
 
 impl fmt::Display for Leftover {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(
+        write_escaped!(
             f,
             "{}: {}; {}",
             self.resource,

@@ -4,6 +4,7 @@ use std::fmt;
 
 use call_definitions::plain;
 use lifecycle_core::duration_text;
+use sdk_transport::write_escaped;
 
 /// Which figure differs.
 #[plain(Copy, Eq)]
@@ -50,16 +51,18 @@ impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (subject, planned, observed) = (&self.subject, self.planned, self.observed);
         match self.figure {
-            Figure::PeakMachines => write!(
+            Figure::PeakMachines => write_escaped!(
                 f,
                 "{subject}: at most {observed} machines held at once, planned {planned}"
             ),
-            Figure::MinAvailable => write!(
+            Figure::MinAvailable => write_escaped!(
                 f,
                 "{subject}: at least {observed} nodes available, planned {planned}"
             ),
-            Figure::NewNodes => write!(f, "{subject}: {observed} new nodes, planned {planned}"),
-            Figure::Duration => write!(
+            Figure::NewNodes => {
+                write_escaped!(f, "{subject}: {observed} new nodes, planned {planned}")
+            }
+            Figure::Duration => write_escaped!(
                 f,
                 "it took {}, planned {}",
                 duration_text(observed),

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use lifecycle_core::Code;
+use sdk_transport::write_escaped;
 use serde_json::Value;
 
 use crate::Problem;
@@ -128,7 +129,7 @@ const LONGEST: usize = 60;
 impl fmt::Display for Differing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (now, wanted) = self.shown();
-        write!(
+        write_escaped!(
             f,
             "{}: the cluster has {}, the document says {}",
             self.name(),

@@ -20,14 +20,15 @@ mod yaml;
 pub(crate) use self::several::texts;
 pub use self::{encoding::decode, file::ClusterFile};
 #[cfg(feature = "cluster-api-and-pools")]
-pub(crate) use encoding::read_beside;
-pub(crate) use encoding::read_file;
+pub(crate) use encoding::ReferencedFiles;
+pub(crate) use encoding::{looks_like_path, read_file};
 
 use std::fmt;
 
 use lifecycle_core::spec::tree::{Node, Positions};
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument, Located, PoolsDocument};
 use lifecycle_core::{Finding, Severity};
+use sdk_transport::write_escaped;
 use sdk_transport::{Error, ErrorKind};
 use serde::Serialize;
 
@@ -68,7 +69,8 @@ impl std::error::Error for DocumentError {}
 impl From<DocumentError> for Error {
     fn from(error: DocumentError) -> Self {
         let problems: Vec<Problem> = error.findings.iter().cloned().map(Problem::from).collect();
-        Self::invalid_input(error.to_string())
+        Self::invalid_input("")
+            .with_lines(error.to_string().lines())
             .with_details(serde_json::json!({ "problems": problems }))
     }
 }
@@ -81,16 +83,16 @@ impl fmt::Display for DocumentError {
                 f.write_str("\n")?;
             }
             let Located { position, item } = finding;
-            f.write_str(&self.file)?;
+            write_escaped!(f, "{}", self.file)?;
             if let Some(position) = position {
-                write!(f, ":{position}")?;
+                write_escaped!(f, ":{position}")?;
             }
             if !item.path.is_empty() {
-                write!(f, " {}", item.path)?;
+                write_escaped!(f, " {}", item.path)?;
             }
-            write!(f, ": {}: {}", item.code, item.message)?;
+            write_escaped!(f, ": {}: {}", item.code, item.message)?;
             if !item.hint.is_empty() {
-                write!(f, " ({})", item.hint)?;
+                write_escaped!(f, " ({})", item.hint)?;
             }
         }
         Ok(())

@@ -5,8 +5,12 @@ use std::fmt;
 use call_definitions::plain;
 use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, duration_text};
+use sdk_transport::{text::one_line, write_escaped};
 
 use crate::{Difference, Problem, Resource};
+
+/// Starts each line of script output in the `reason` of a failed machine.
+pub(crate) const SCRIPT_OUTPUT_LINE: &str = "\n    ";
 
 /// Something that happened, and when.
 ///
@@ -149,7 +153,7 @@ impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Ok(time) = Timestamp::from_millisecond(self.at_ms) {
             let local = time.to_zoned(TimeZone::system());
-            write!(f, "{} ", local.strftime("%H:%M:%S%:z"))?;
+            write_escaped!(f, "{} ", local.strftime("%H:%M:%S%:z"))?;
         }
         self.kind.fmt(f)?;
         match (&self.kind, self.left_s) {
@@ -159,7 +163,7 @@ impl fmt::Display for Event {
                 },
                 Some(seconds),
             ) => {
-                write!(f, ", about {} left", duration_text(seconds))
+                write_escaped!(f, ", about {} left", duration_text(seconds))
             }
             _ => Ok(()),
         }
@@ -170,19 +174,23 @@ impl fmt::Display for Event {
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Step { message } => write!(f, "▸ {message}"),
-            Self::Created { resource } => write!(f, "+ {resource}"),
-            Self::Reused { resource } => write!(f, "= {resource}"),
-            Self::Removed { resource } => write!(f, "- {} {}", resource.kind, resource.name),
+            Self::Step { message } => write_escaped!(f, "▸ {message}"),
+            Self::Created { resource } => write_escaped!(f, "+ {resource}"),
+            Self::Reused { resource } => write_escaped!(f, "= {resource}"),
+            Self::Removed { resource } => {
+                write_escaped!(f, "- {} {}", resource.kind, resource.name)
+            }
             Self::State { state, health } => {
-                write!(f, "· state: {state}")?;
-                health.iter().try_for_each(|health| write!(f, ", {health}"))
+                write_escaped!(f, "· state: {state}")?;
+                health
+                    .iter()
+                    .try_for_each(|health| write_escaped!(f, ", {health}"))
             }
             Self::Progress {
                 percent,
                 done,
                 total,
-            } => write!(f, "· {percent} % ({done} of {total})"),
+            } => write_escaped!(f, "· {percent} % ({done} of {total})"),
             Self::Condition {
                 condition,
                 status,
@@ -190,13 +198,13 @@ impl fmt::Display for EventKind {
                 ..
             } => {
                 let mark = if status == "True" { '✓' } else { '·' };
-                write!(f, "{mark} {condition}: {message}")
+                write_escaped!(f, "{mark} {condition}: {message}")
             }
             Self::PaletteEvent {
                 severity, message, ..
             } => {
                 let is_error = severity.eq_ignore_ascii_case("error");
-                write!(f, "{} Palette: {message}", if is_error { '!' } else { '·' })
+                write_escaped!(f, "{} Palette: {message}", if is_error { '!' } else { '·' })
             }
             Self::Node {
                 node,
@@ -205,10 +213,10 @@ impl fmt::Display for EventKind {
                 ready,
                 ..
             } => match state.as_str() {
-                "Running" if *ready => write!(f, "● node {node} of {pool} is ready"),
-                "Deleting" => write!(f, "◌ node {node} of {pool} is on its way out"),
-                "Gone" => write!(f, "○ node {node} of {pool} is gone"),
-                _ => write!(f, "· node {node} of {pool}: {state}"),
+                "Running" if *ready => write_escaped!(f, "● node {node} of {pool} is ready"),
+                "Deleting" => write_escaped!(f, "◌ node {node} of {pool} is on its way out"),
+                "Gone" => write_escaped!(f, "○ node {node} of {pool} is gone"),
+                _ => write_escaped!(f, "· node {node} of {pool}: {state}"),
             },
             Self::Machine {
                 hostname,
@@ -218,25 +226,34 @@ impl fmt::Display for EventKind {
                 ..
             } => {
                 let mark = if reason.is_some() { '!' } else { '·' };
-                write!(f, "{mark} MAAS: {hostname} ")?;
-                from.iter().try_for_each(|from| write!(f, "{from} → "))?;
-                f.write_str(to)?;
-                reason.iter().try_for_each(|reason| write!(f, ": {reason}"))
+                write_escaped!(f, "{mark} MAAS: {hostname} ")?;
+                from.iter()
+                    .try_for_each(|from| write_escaped!(f, "{from} → "))?;
+                write_escaped!(f, "{to}")?;
+                let Some(reason) = reason else {
+                    return Ok(());
+                };
+                let lines = reason.split(SCRIPT_OUTPUT_LINE).map(one_line);
+                write!(
+                    f,
+                    ": {}",
+                    lines.collect::<Vec<_>>().join(SCRIPT_OUTPUT_LINE)
+                )
             }
             Self::RepavePending { reasons } => {
                 let reasons = reasons.join("; ");
-                write!(
+                write_escaped!(
                     f,
                     "? Palette asks for an approval to replace nodes: {reasons}"
                 )
             }
-            Self::Warning { problem } => write!(f, "! {problem}"),
-            Self::ApplyManifest { file } => write!(
+            Self::Warning { problem } => write_escaped!(f, "! {problem}"),
+            Self::ApplyManifest { file } => write_escaped!(
                 f,
                 "waiting for a gateway to register: kubectl apply -f {file}"
             ),
-            Self::LookFailed { message, .. } => write!(f, "! {message}; looking again"),
-            Self::Difference { difference } => write!(f, "≠ {difference}"),
+            Self::LookFailed { message, .. } => write_escaped!(f, "! {message}; looking again"),
+            Self::Difference { difference } => write_escaped!(f, "≠ {difference}"),
         }
     }
 }

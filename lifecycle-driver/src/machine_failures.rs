@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use lifecycle_core::{MachineStatus, Millis};
 use maas_client::{Client, Diagnosis, EventFilter};
+use sdk_transport::text::one_line;
 
 use crate::EventKind;
+use crate::event::SCRIPT_OUTPUT_LINE;
 use crate::look::{Look, MachineSeen};
 
 /// As MAAS labels it.
@@ -92,6 +94,7 @@ impl MachineFailures {
             Ok(diagnosis) => (diagnosis.to_string(), last_lines(&diagnosis)),
             Err(error) => (format!("MAAS does not say why: {error}"), String::new()),
         };
+        let reason = one_line(&reason).into_owned();
         self.note(machine, &reason);
         let follows = match machine.status {
             MachineStatus::FailedDeployment => (self.what_follows)(&machine.hostname),
@@ -167,7 +170,8 @@ fn last_lines(diagnosis: &Diagnosis) -> String {
         let lines: Vec<&str> = script.output.trim_end().lines().collect();
         if lines.len() > 1 {
             for line in &lines[lines.len().saturating_sub(LAST_LINES)..] {
-                text.push_str(&format!("\n    {}: {line}", script.name));
+                text.push_str(SCRIPT_OUTPUT_LINE);
+                text.push_str(&one_line(&format!("{}: {line}", script.name)));
             }
         }
     }

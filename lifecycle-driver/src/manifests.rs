@@ -15,7 +15,7 @@ pub use cluster_api::Options;
 pub use crate::cluster_api::check;
 
 use crate::Problem;
-use crate::document::{read_beside, read_trees};
+use crate::document::{ReferencedFiles, read_trees};
 
 /// A cluster as manifests for Cluster API.
 #[plain]
@@ -67,6 +67,7 @@ impl Manifests {
 pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocument, Error> {
     let folder = Path::new(file).parent().unwrap_or(Path::new(""));
     let mut document = document.clone();
+    let mut files = ReferencedFiles::in_folder(folder);
     for (index, addon) in document.addons.iter_mut().enumerate() {
         let mut called = format!("addons[{index}]");
         if !addon.trim_end().contains('\n') {
@@ -74,12 +75,14 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
             if addon.contains("://") {
                 let error =
                     Error::invalid_input(format!("addons[{index}] is an address, not a file"));
+                // A URL can carry credentials, and an inline manifest can contain a URL.
+                let url = Some(addon.trim()).filter(|url| !url.contains(['@', '?', ' ', '"']));
                 return Err(error.with_hint(format!(
                     "download it beside the document: `curl -LO {}`",
-                    addon.trim()
+                    url.unwrap_or("URL")
                 )));
             }
-            *addon = read_beside(folder, addon, &format!("addons[{index}]"))?;
+            *addon = files.read(addon, &format!("addons[{index}]"))?;
         }
         let objects = read_trees(addon).map_err(|error| error.in_file(&called))?;
         let objects = objects.iter().map(Node::to_json);
@@ -135,6 +138,7 @@ fn refused_in(file: &str, refused: Refused, positions: &Positions) -> Error {
         Some(_) => format!("{file}:{problem}"),
         None => format!("{file}: {problem}"),
     });
-    Error::invalid_input(lines.collect::<Vec<_>>().join("\n"))
+    Error::invalid_input("")
+        .with_lines(lines)
         .with_details(json!({ "problems": problems }))
 }

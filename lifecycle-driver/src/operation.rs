@@ -10,6 +10,7 @@ use std::time::Duration;
 use futures_util::{Stream, StreamExt};
 use jiff::Timestamp;
 use lifecycle_core::{Millis, ms_of};
+use sdk_transport::text::OneLine;
 use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Map, Value, json};
 use tokio::sync::mpsc;
@@ -49,7 +50,7 @@ impl fmt::Display for Left {
             return Ok(());
         };
         let line = if self.created.is_empty() { "" } else { "\n" };
-        write!(f, "{line}{goes_on}")
+        write!(f, "{line}{}", OneLine(goes_on))
     }
 }
 

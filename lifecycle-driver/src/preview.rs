@@ -5,6 +5,7 @@ use std::fmt;
 use call_definitions::plain;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
+use sdk_transport::{write_escaped, write_line};
 
 use crate::preview_text::{Note, duration, names, share, write_notes};
 use crate::turnover::Turnover;
@@ -97,14 +98,14 @@ pub enum Unfinished {
 /// and what differs. All names are there if they are few, or with `{:#}`.
 impl fmt::Display for ClusterPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.headline())?;
+        write_escaped!(f, "{}", self.headline())?;
         if self.feasible {
             f.write_str(&duration(&self.plan))?;
         }
         writeln!(f)?;
         self.write_replaced(f)?;
         if let Some(place) = self.place() {
-            writeln!(f, "  In Palette: {place}")?;
+            write_line!(f, "  In Palette: {place}")?;
         }
         write_notes(f, '✗', self.blockers.iter().map(Note::from))?;
         if self.needs_approval {
@@ -119,7 +120,7 @@ impl fmt::Display for ClusterPreview {
         let warnings = self.warnings.iter().filter(|it| !is_risk(it));
         write_notes(f, '!', warnings.map(Note::from))?;
         for change in &self.changes {
-            writeln!(f, "  {change}")?;
+            write_line!(f, "  {change}")?;
         }
         Ok(())
     }
@@ -194,16 +195,16 @@ impl ClusterPreview {
             return Ok(());
         }
         let nodes = names(&self.replaces, f.alternate());
-        writeln!(f, "  Nodes that will go: {nodes}")?;
+        write_line!(f, "  Nodes that will go: {nodes}")?;
         if let Some(hint) = Turnover::of(&self.plan).hint() {
-            writeln!(f, "  {hint}")?;
+            write_line!(f, "  {hint}")?;
         }
         match (self.plan.duration_p90_s, self.without_workers_s) {
             (0, _) => Ok(()),
             (_, 0) => writeln!(f, "  A worker will be ready all the time"),
             (_, seconds) => {
                 let time = duration_text(seconds);
-                writeln!(f, "  No worker will be ready for up to {time}")
+                write_line!(f, "  No worker will be ready for up to {time}")
             }
         }
     }

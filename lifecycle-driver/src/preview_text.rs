@@ -3,6 +3,7 @@
 use std::fmt::{self, Formatter};
 
 use lifecycle_core::{Finding, Plan, duration_text};
+use sdk_transport::write_line;
 
 use crate::Problem;
 
@@ -130,13 +131,13 @@ pub(crate) fn write_notes<'a>(
             let others: Vec<String> = others.collect();
             let (first, count) = (shortened(&group[0].text), others.len());
             let others = names(&others, false);
-            writeln!(f, "  {sign} {first}; the same for {count} others: {others}")?;
+            write_line!(f, "  {sign} {first}; the same for {count} others: {others}")?;
             continue;
         }
         for note in group {
             match f.alternate() {
-                true => writeln!(f, "  {sign} {}", note.text)?,
-                false => writeln!(f, "  {sign} {}", shortened(&note.text))?,
+                true => write_line!(f, "  {sign} {}", note.text)?,
+                false => write_line!(f, "  {sign} {}", shortened(&note.text))?,
             }
         }
     }

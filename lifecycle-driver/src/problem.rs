@@ -6,6 +6,7 @@ use call_definitions::plain;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
 use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
+use sdk_transport::write_escaped;
 use sdk_transport::{Error, ErrorKind};
 
 /// A finding with a stable code and, where it concerns the document, its place there.
@@ -42,7 +43,14 @@ impl Problem {
         if let Some(operation) = error.operation() {
             message = format!("{operation}: ");
         }
-        message.push_str(error.message());
+        message.push_str(
+            &error
+                .message()
+                .lines()
+                .map(str::trim)
+                .collect::<Vec<_>>()
+                .join("; "),
+        );
         Self {
             code: error.code().to_owned(),
             severity: Severity::Error,
@@ -123,13 +131,13 @@ impl From<Finding> for Problem {
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.position {
-            Some(position) => write!(f, "{position}: ")?,
-            None if !self.path.is_empty() => write!(f, "{}: ", self.path)?,
+            Some(position) => write_escaped!(f, "{position}: ")?,
+            None if !self.path.is_empty() => write_escaped!(f, "{}: ", self.path)?,
             None => {}
         }
-        write!(f, "{}: {}", self.code, self.message)?;
+        write_escaped!(f, "{}: {}", self.code, self.message)?;
         if !self.hint.is_empty() {
-            write!(f, " ({})", self.hint)?;
+            write_escaped!(f, " ({})", self.hint)?;
         }
         Ok(())
     }
@@ -163,19 +171,22 @@ pub(crate) fn refused_all(problems: &[Problem]) -> Error {
     let Some(first) = errors.first() else {
         return Error::refused(Code::Invalid.as_str(), "nothing can be done");
     };
-    let message = match errors.as_slice() {
-        [_] => first.message.clone(),
+    let lines = match errors.as_slice() {
+        [_] => vec![first.message.clone()],
         all => {
-            let lines: Vec<String> = all.iter().map(|problem| format!("\n  {problem}")).collect();
-            format!("{} findings:{}", all.len(), lines.concat())
+            let lines = all.iter().map(|problem| format!("  {problem}"));
+            let heading = format!("{} findings:", all.len());
+            std::iter::once(heading).chain(lines).collect()
         }
     };
     let of_client = ErrorKind::ALL.iter().find(|kind| kind.code() == first.code);
     let error = match of_client {
-        Some(kind) => Error::new(*kind, message),
-        None => Error::refused(first.code.clone(), message),
+        Some(kind) => Error::new(*kind, ""),
+        None => Error::refused(first.code.clone(), ""),
     };
-    let error = error.with_details(serde_json::json!({ "problems": errors }));
+    let error = error
+        .with_lines(lines)
+        .with_details(serde_json::json!({ "problems": errors }));
     if first.hint.is_empty() || errors.len() > 1 {
         error
     } else {

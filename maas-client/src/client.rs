@@ -20,6 +20,7 @@ use sdk_transport::{
         Remembered, Type, normal, normal_element, part, read_answer, read_element,
     },
     lenient,
+    list_size::ListSize,
     redact::gives_access,
 };
 use serde::de::DeserializeOwned;
@@ -540,7 +541,17 @@ impl Api for Client {
             }
             Type::Bytes => Answered::answer(self.bytes(call, given).await?),
             Type::Elements(element) => {
-                let read = |index, text: &[u8]| normal_element(element, "", index, text);
+                let size = Mutex::new(ListSize::default());
+                let read = |index, text: &[u8]| {
+                    let mut size = size.lock().unwrap_or_else(PoisonError::into_inner);
+                    // A retry starts the list again.
+                    if index == 0 {
+                        *size = ListSize::default();
+                    }
+                    let json = normal_element(element, "", index, text)?;
+                    size.add_decoded(json.len(), self.http.limits())?;
+                    Ok(json)
+                };
                 let list = self.execute_list(call, given, read).await?;
                 Ok(Answer::elements(list, None))
             }

@@ -7,8 +7,8 @@ use bytes::Bytes;
 use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
 use jiff::Timestamp;
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, List, Page,
-    Pager, Redactor, ResponseLog, Secret, Service, WaitOptions, Waiter,
+    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
+    Page, Pager, Redactor, ResponseLog, Secret, Service, WaitOptions, Waiter,
     definition::{
         Answer, Answered, Api, Asked, Block, Definition, Given, LookUp, Operation, Readable,
         Record, Remembered, Type, normal, normal_element, part, read_answer, read_element,
@@ -22,6 +22,7 @@ use url::Url;
 
 use crate::{
     budget::Budget,
+    cursor::Cursor,
     failure, reading,
     request::{self, Anonymous},
     session::Credentials,
@@ -277,6 +278,10 @@ impl Client {
     }
 
     /// The time by which tokens end.
+    pub(crate) fn limits(&self) -> &Limits {
+        self.http.limits()
+    }
+
     pub(crate) fn now(&self) -> Timestamp {
         self.http.wall_clock().now()
     }
@@ -356,8 +361,12 @@ impl Client {
         given: Given,
         token: Option<String>,
         mut read: impl FnMut(usize, &[u8]) -> Result<T, Error>,
+        size_of: fn(&T) -> usize,
     ) -> Result<Page<T>, Error> {
-        let answer = self.ask_page(definition, given, token).await?;
+        let mut cursor = Cursor::parse(token);
+        let answer = self
+            .ask_page(definition, given, cursor.token.clone())
+            .await?;
         let Some(answer) = answer else {
             return Ok(Page {
                 items: Vec::new(),
@@ -365,10 +374,23 @@ impl Client {
             });
         };
         let unreadable = |error| self.http.unreadable(definition.name, &error);
-        reading::page(answer.body(), |index, item| {
-            read(index, item).map_err(unreadable)
+        let page = reading::page(answer.body()).map_err(unreadable)?;
+        let limits = self.http.limits();
+        let size = &mut cursor.size;
+        size.add_page(answer.body(), page.items.len(), page.next.is_some(), limits)
+            .map_err(unreadable)?;
+        let mut items = Vec::with_capacity(page.items.len());
+        for (index, item) in page.items.iter().enumerate() {
+            let item = read(index, item.get().as_bytes()).map_err(unreadable);
+            size.add_decoded(item.as_ref().map_or(0, size_of), limits)
+                .map_err(unreadable)?;
+            items.push(item);
+        }
+        let next = page.next.map(|next| cursor.advance(next)).transpose();
+        Ok(Page {
+            items,
+            next: next.map_err(unreadable)?,
         })
-        .map_err(unreadable)
     }
 
     /// The same request again with the token of the next page, until there is none.
@@ -392,7 +414,9 @@ impl Client {
         definition: &'static Definition,
         given: Given,
     ) -> Result<List<T>, Error> {
-        let page = self.page(definition, given, None, element).await?;
+        let page = self
+            .page(definition, given, None, element, size_of_val)
+            .await?;
         Ok(page.items.into_iter().collect())
     }
 
@@ -405,7 +429,11 @@ impl Client {
         let client = self.clone();
         Pager::new(move |token| {
             let (client, given) = (client.clone(), given.clone());
-            async move { client.page(definition, given, token, element).await }
+            async move {
+                client
+                    .page(definition, given, token, element, size_of_val)
+                    .await
+            }
         })
     }
 }
@@ -442,7 +470,9 @@ impl Api for Client {
             Type::Elements(kind) | Type::Pages(kind) => {
                 let token = given.page.take();
                 let read = |index, text: &[u8]| normal_element(kind, "items", index, text);
-                let page = self.page(call, given, token, read).await?;
+                let page = self
+                    .page(call, given, token, read, |json| json.len())
+                    .await?;
                 let next = page.next;
                 Ok(Answer::elements(page.items.into_iter().collect(), next))
             }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use sdk_transport::list_size::ListSize;
 use sdk_transport::{
     Error, List, Page, Pager,
     definition::{calls, model, options},
@@ -168,6 +169,7 @@ impl ClusterHandle {
     /// The events that were not reported yet, the newest first.
     async fn since(&self, followed: &Followed) -> Result<Vec<Event>, Error> {
         let mut news: Vec<Event> = Vec::new();
+        let (mut size, limits) = (ListSize::default(), self.client.limits());
         loop {
             let offset = u32::try_from(news.len()).unwrap_or(u32::MAX);
             let page = self.newest(NEWEST_FIRST, PAGE, offset).await?;
@@ -178,6 +180,8 @@ impl ClusterHandle {
             if asked < PAGE as usize || news.len() - before < asked {
                 return Ok(news);
             }
+            let body = serde_json::to_vec(&news[before..]).unwrap_or_default();
+            size.add_page(&body, asked, true, limits)?;
         }
     }
 }

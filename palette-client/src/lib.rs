@@ -73,6 +73,7 @@ mod cluster_settings;
 mod cluster_template;
 mod cluster_validation;
 mod cluster_wait;
+mod cursor;
 mod data_sink;
 mod developer_credit;
 mod ecr_registry;

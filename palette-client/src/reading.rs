@@ -1,6 +1,6 @@
 //! Reading lists: an object with `items`, of which each is read by itself, and the token of the next page.
 
-use sdk_transport::{Error, ErrorKind, Page, lenient};
+use sdk_transport::{Error, ErrorKind, lenient};
 use serde::{Deserialize, de::IgnoredAny};
 use serde_json::value::RawValue;
 
@@ -44,19 +44,17 @@ struct ListMeta {
     next: Option<String>,
 }
 
-/// Reads a list: `read` makes something of each element's place and text, or an error that spoils only itself.
-pub(crate) fn page<T>(
-    body: &[u8],
-    mut read: impl FnMut(usize, &[u8]) -> Result<T, Error>,
-) -> Result<Page<T>, Error> {
+/// One page whose elements are not decoded yet.
+pub(crate) struct RawPage<'a> {
+    pub(crate) items: Vec<&'a RawValue>,
+    pub(crate) next: Option<String>,
+}
+
+/// Splits a list response into its elements and the token of the next page.
+pub(crate) fn page(body: &[u8]) -> Result<RawPage<'_>, Error> {
     let list = Items::of(body)?;
-    let items = list.items.unwrap_or_default();
-    Ok(Page {
-        items: items
-            .iter()
-            .enumerate()
-            .map(|(index, item)| read(index, item.get().as_bytes()))
-            .collect(),
+    Ok(RawPage {
+        items: list.items.unwrap_or_default(),
         next: list
             .listmeta
             .and_then(|meta| meta.next)
@@ -66,12 +64,19 @@ pub(crate) fn page<T>(
 
 #[cfg(test)]
 mod tests {
+    use sdk_transport::Page;
+
     use super::*;
     use crate::Reference;
 
     fn read(body: &[u8]) -> Result<Page<Reference>, Error> {
-        page(body, |index, item| {
-            lenient::decode_element("items", index, item)
+        let RawPage { items, next } = page(body)?;
+        let items = items.iter().enumerate();
+        let items = items
+            .map(|(index, item)| lenient::decode_element("items", index, item.get().as_bytes()));
+        Ok(Page {
+            items: items.collect(),
+            next,
         })
     }
 

@@ -137,6 +137,9 @@ pub fn of(text: &[u8], error: &serde_json::Error) -> Place {
 #[must_use]
 pub fn reason(error: &serde_json::Error) -> String {
     let message = error.to_string();
+    if message.starts_with("recursion limit exceeded") {
+        return "the nesting exceeds the limit of 128 levels".to_owned();
+    }
     let position = format!(" at line {} column {}", error.line(), error.column());
     match message.strip_suffix(&position) {
         Some(reason) if error.is_data() => reason.to_owned(),

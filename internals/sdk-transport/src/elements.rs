@@ -2,7 +2,7 @@
 
 use memchr::memchr2;
 
-use crate::{Error, ErrorKind, web_page};
+use crate::{Error, file::size_text, list_size::exceeded, web_page};
 
 /// What means something between the texts of an array: one look at a table is quicker than six comparisons.
 static MARKS: [bool; 256] = {
@@ -56,7 +56,7 @@ impl ElementSplitter {
     /// Takes the next piece and returns the elements that are now complete.
     ///
     /// # Errors
-    /// [`Decode`](ErrorKind::Decode) if this is no array, [`TooLarge`](ErrorKind::TooLarge) for an oversized element.
+    /// [`Decode`](crate::ErrorKind::Decode) if this is no array, [`TooLarge`](crate::ErrorKind::TooLarge) for an oversized element.
     pub fn push(&mut self, piece: &[u8]) -> Result<Vec<Vec<u8>>, Error> {
         let mut elements = Vec::new();
         // From here on the piece belongs to the element and is not yet copied.
@@ -139,13 +139,7 @@ impl ElementSplitter {
             self.element.extend_from_slice(&piece[kept..]);
         }
         if self.element.len() > self.max_element {
-            return Err(Error::new(
-                ErrorKind::TooLarge,
-                format!(
-                    "an element of the list is longer than {} bytes",
-                    self.max_element
-                ),
-            ));
+            return Err(exceeded("a list element", &size_text(self.max_element)));
         }
         Ok(elements)
     }
@@ -153,7 +147,7 @@ impl ElementSplitter {
     /// Checks that the array was complete.
     ///
     /// # Errors
-    /// [`Decode`](ErrorKind::Decode) if the text ended early.
+    /// [`Decode`](crate::ErrorKind::Decode) if the text ended early.
     pub fn finish(&self) -> Result<(), Error> {
         if self.state == State::After {
             Ok(())

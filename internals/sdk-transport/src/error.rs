@@ -4,6 +4,8 @@ use std::{borrow::Cow, collections::BTreeMap, error::Error as StdError, fmt, tim
 
 use serde_json::Value;
 
+use crate::text::{OneLine, into_one_line};
+
 /// The longest stored body of an answer, in bytes.
 pub const MAX_STORED_BODY: usize = 64 * 1024;
 
@@ -106,11 +108,13 @@ struct Inner {
 
 impl Error {
     /// An error of this kind. The message is one sentence without a final stop.
+    ///
+    /// Line breaks and control characters are escaped, because messages quote names and server responses.
     pub fn new(kind: ErrorKind, message: impl Into<String>) -> Self {
         Self(Box::new(Inner {
             kind,
             code: None,
-            message: message.into(),
+            message: into_one_line(message.into()),
             hint: None,
             operation: None,
             server_code: None,
@@ -149,17 +153,27 @@ impl Error {
         error
     }
 
+    /// Replaces the message with several lines, such as one per finding. Line breaks within a line are escaped.
+    #[must_use]
+    pub fn with_lines(mut self, lines: impl IntoIterator<Item: fmt::Display>) -> Self {
+        let lines = lines.into_iter().map(|line| OneLine(line).to_string());
+        self.0.message = lines.collect::<Vec<_>>().join("\n");
+        self
+    }
+
     /// Says what to do.
     #[must_use]
     pub fn with_hint(mut self, hint: impl Into<String>) -> Self {
-        self.0.hint = Some(hint.into());
+        self.0.hint = Some(into_one_line(hint.into()));
         self
     }
 
     /// Names the operation, e.g. `machine.deploy`. An operation that is already named is kept.
     #[must_use]
     pub fn with_operation(mut self, operation: impl Into<String>) -> Self {
-        self.0.operation.get_or_insert_with(|| operation.into());
+        self.0
+            .operation
+            .get_or_insert_with(|| into_one_line(operation.into()));
         self
     }
 
@@ -381,6 +395,14 @@ mod tests {
             error.to_string(),
             "STATE_CONFLICT: machine.deploy: the machine is Deployed (HTTP 409, 3 attempts); release it first"
         );
+    }
+
+    #[test]
+    fn quoted_text_cannot_add_a_line() {
+        let error = Error::decode("a\nb").with_hint("c\u{1b}[2K\rd");
+        assert_eq!(error.to_string(), r"DECODE: a\nb; c\u{1b}[2K\rd");
+        let error = Error::decode("").with_lines(["a\nb", "c"]);
+        assert_eq!(error.message(), "a\\nb\nc");
     }
 
     #[test]

@@ -134,6 +134,11 @@ impl HttpClient {
         client
     }
 
+    /// The size limits for responses.
+    pub fn limits(&self) -> &Limits {
+        &self.shared.options.limits
+    }
+
     /// The clock of waiters.
     pub fn clock(&self) -> &Clock {
         &self.shared.options.clock
@@ -184,7 +189,7 @@ impl HttpClient {
     /// # Errors
     /// Any kind but those of waiters and rules.
     pub async fn execute(&self, call: &Call) -> Result<Response<Bytes>, Error> {
-        let mut whole = Whole::new(self.shared.options.limits.max_body);
+        let mut whole = Whole::new(self.limits().clone());
         let patience = self.patience(call);
         let head = self.run(&self.named(call), patience, &mut whole).await?;
         Ok(head.map(|()| whole.body.freeze()))
@@ -219,7 +224,8 @@ impl HttpClient {
     /// If an answer breaks off and is asked for again, `read` sees its elements again; the list has each once.
     ///
     /// # Errors
-    /// As [`HttpClient::execute`]. An error of `read` is an entry of [`List::unreadable`].
+    /// As [`HttpClient::execute`]. An error of `read` is an entry of [`List::unreadable`], except that
+    /// [`TooLarge`](crate::ErrorKind::TooLarge) fails the call.
     pub async fn elements_with<T: Send>(
         &self,
         call: &Call,
@@ -243,7 +249,7 @@ impl HttpClient {
 
     /// Tells the elements of a list and returns the errors of those that could not be read.
     async fn listen(&self, call: &Call, listener: &mut Listener<'_>) -> Result<Vec<Error>, Error> {
-        let mut elements = Elements::new(self.shared.options.limits.max_element, listener);
+        let mut elements = Elements::new(self.limits(), listener);
         let patience = self.patience_for_list(call);
         let head = self.run(&self.named(call), patience, &mut elements).await?;
         let about = |error| self.about(call, error, head.status());

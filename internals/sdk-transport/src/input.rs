@@ -6,7 +6,7 @@ use serde::de::DeserializeOwned;
 
 use json_reading::place;
 
-use crate::Error;
+use crate::{Error, text::without_value};
 
 /// What errors may show of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,12 +93,13 @@ pub fn unknown(name: &str, known: &[&str]) -> Error {
 
 /// The same where a known name has another one elsewhere: `others` has pairs of that and the known name.
 pub fn unknown_among(name: &str, known: &[&str], others: &[(&str, &str)]) -> Error {
+    let shown = without_value(name);
     let hint = match (meant(name, known, others), known) {
         (Some(meant), _) => format!("did you mean `{meant}`?"),
         (None, []) => "there are no options here".to_owned(),
         (None, known) => format!("known are {}", known.join(", ")),
     };
-    Error::invalid_input(format!("there is no `{name}`")).with_hint(hint)
+    Error::invalid_input(format!("there is no `{shown}`")).with_hint(hint)
 }
 
 /// The known name that somebody meant who wrote this one.
@@ -277,6 +278,7 @@ mod tests {
                 json!({"cuont": 1}),
                 "there is no `cuont`; did you mean `count`?",
             ),
+            (json!({"flag:hunter2": null}), "there is no `flag:***`"),
             (
                 json!({"zzz": 1}),
                 "known are count, flag, list, mode, deep, size, disk",

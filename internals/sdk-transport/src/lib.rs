@@ -32,6 +32,7 @@ pub mod elements;
 #[cfg(feature = "client")]
 pub mod environment;
 pub mod error;
+pub mod file;
 #[cfg(feature = "client")]
 pub mod http_client;
 #[cfg(feature = "client")]
@@ -39,6 +40,8 @@ pub mod input;
 #[cfg(feature = "client")]
 pub mod lenient;
 pub mod list;
+#[cfg(feature = "client")]
+pub mod list_size;
 #[cfg(feature = "client")]
 mod multipart;
 #[cfg(feature = "client")]
@@ -73,6 +76,7 @@ pub mod web_page;
 
 pub use clock::Clock;
 pub use error::{Error, ErrorKind};
+pub use json_reading::{text, write_escaped, write_line};
 pub use list::List;
 pub use patch::Patch;
 pub use redact::{Redactor, Secret};

@@ -16,6 +16,8 @@ use tracing_subscriber::{
     registry::{LookupSpan, Registry},
 };
 
+use crate::text::{OneLine, into_one_line};
+
 /// Where our own spans and events come from. Those of the libraries below have headers and addresses in them.
 const OURS: [&str; 4] = [
     "sdk_transport",
@@ -44,7 +46,7 @@ pub struct Record {
 impl fmt::Display for Record {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(operation) = self.fields.get("operation").and_then(Value::as_str) {
-            write!(f, "{operation}: ")?;
+            write!(f, "{}: ", OneLine(operation))?;
         }
         f.write_str(&self.message)?;
         let facts: Vec<String> = self
@@ -57,7 +59,7 @@ impl fmt::Display for Record {
             })
             .collect();
         if !facts.is_empty() {
-            write!(f, " ({})", facts.join(", "))?;
+            write!(f, " ({})", OneLine(facts.join(", ")))?;
         }
         Ok(())
     }
@@ -117,7 +119,7 @@ where
         let mut own = Collect::default();
         event.record(&mut own);
         let message = match own.0.remove("message") {
-            Some(Value::String(message)) => message,
+            Some(Value::String(message)) => into_one_line(message),
             _ => String::new(),
         };
         let mut fields = Map::new();

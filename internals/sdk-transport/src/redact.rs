@@ -246,6 +246,8 @@ fn escapes(text: &str) -> Vec<String> {
         .replace('"', "&quot;");
     vec![
         text.to_owned(),
+        // As an error message shows it.
+        crate::text::one_line(text).into_owned(),
         form.replace('+', "%20"),
         form,
         json.to_owned(),

@@ -31,7 +31,7 @@ struct Reading {
 
 impl Reading {
     fn read(file: &Path) -> std::io::Result<Self> {
-        Ok(serde_json::from_slice(&std::fs::read(file)?)?)
+        Ok(serde_json::from_slice(&crate::file::read(file)?)?)
     }
 
     fn now(self) -> Timestamp {

@@ -269,7 +269,7 @@ fn certificates_in(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>>>
     };
     let mut found = Vec::new();
     for file in files {
-        let pem = std::fs::read(file)?;
+        let pem = crate::file::read(file)?;
         let readable =
             |it: &CertificateDer<'static>| RootCertStore::empty().add(it.clone()).is_ok();
         found.extend(

@@ -37,7 +37,7 @@ impl TlsOptions {
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the file cannot be read.
     pub fn ca_file(self, path: impl AsRef<Path>) -> Result<Self, Error> {
         let path = path.as_ref();
-        let pem = std::fs::read(path).map_err(|error| {
+        let pem = crate::file::read(path).map_err(|error| {
             Error::invalid_input(format!(
                 "cannot read the CA file {}: {error}",
                 path.display()

@@ -217,8 +217,8 @@ impl<'a> Waiter<'a> {
             let changed = last.as_deref() != Some(&state);
             if let Some(listener) = &self.options.on_progress {
                 listener(&WaitProgress {
-                    subject: self.subject.clone(),
-                    state: state.clone(),
+                    subject: crate::text::into_one_line(self.subject.clone()),
+                    state: crate::text::into_one_line(state.clone()),
                     changed,
                     looks,
                     elapsed,

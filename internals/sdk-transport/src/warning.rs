@@ -16,6 +16,7 @@ tokio::task_local! {
 
 /// Warns the program whose call this is.
 pub fn warn(message: &str) {
+    let message = &*crate::text::one_line(message);
     tracing::warn!("{message}");
     // A call from Rust has no listener beside `tracing`.
     let _ = LISTENER.try_with(|listener| listener(message));

@@ -365,7 +365,8 @@ impl Explain {
 impl fmt::Display for Explain {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [verdict, rule, subject, text] = self.cells();
-        write!(f, "{verdict} {subject} ({rule}): {text}")
+        let line = format!("{verdict} {subject} ({rule}): {text}");
+        f.write_str(&json_reading::text::one_line(&line))
     }
 }
 

@@ -1,6 +1,7 @@
 //! Findings, refusals and their stable codes.
 use core::fmt;
 
+use json_reading::{text::OneLine, write_line};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::table::{Table, arg_text};
@@ -261,11 +262,11 @@ impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: ", self.code)?;
         if !self.path.is_empty() {
-            write!(f, "{}: ", self.path)?;
+            write!(f, "{}: ", OneLine(&self.path))?;
         }
-        f.write_str(&self.message)?;
+        write!(f, "{}", OneLine(&self.message))?;
         if !self.hint.is_empty() {
-            write!(f, " ({})", self.hint)?;
+            write!(f, " ({})", OneLine(&self.hint))?;
         }
         Ok(())
     }
@@ -309,7 +310,7 @@ impl Refusal {
 /// An aligned table: code, message, hint, the time to wait, each argument.
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{}: {}", self.code, self.message)?;
+        write_line!(f, "{}: {}", self.code, self.message)?;
         let mut rows = Table::default();
         if !self.hint.is_empty() {
             rows.row(["  hint", &self.hint]);

@@ -1,6 +1,8 @@
 //! What a request will do, step by step, before it is done.
 use core::fmt;
 
+use json_reading::write_line;
+
 use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;
 use crate::{Action, Explain, Finding, Id, Millis, Verb, duration_text};
@@ -126,7 +128,7 @@ impl fmt::Display for Plan {
             Planner::Engine => "engine",
             Planner::ClusterApi => "cluster_api",
         };
-        writeln!(
+        write_line!(
             f,
             "Plan by {planner}: {}",
             if self.feasible {
@@ -168,7 +170,7 @@ impl fmt::Display for Plan {
         let steps: Vec<_> = steps.filter(|(_, told)| !told.is_empty()).collect();
         rows.push(("steps", steps.len().to_string()));
         for (name, value) in rows {
-            writeln!(f, "  {name:<16} {value}")?;
+            write_line!(f, "  {name:<16} {value}")?;
         }
         let start = self.steps.first().map_or(0, |s| s.at_ms);
         for (i, (at_ms, told)) in steps.into_iter().enumerate() {
@@ -181,11 +183,11 @@ impl fmt::Display for Plan {
                 })
                 .collect::<Vec<_>>()
                 .join(", ");
-            writeln!(f, "  {:>4}  +{:>3}:{:02}  {what}", i + 1, at / 60, at % 60)?;
+            write_line!(f, "  {:>4}  +{:>3}:{:02}  {what}", i + 1, at / 60, at % 60)?;
         }
         for (title, findings) in [("risk", &self.risks), ("blocker", &self.blockers)] {
             for finding in findings {
-                writeln!(f, "  {title:<8} {finding}")?;
+                write_line!(f, "  {title:<8} {finding}")?;
             }
         }
         for a in &self.alternatives {
@@ -198,7 +200,7 @@ impl fmt::Display for Plan {
             } else {
                 "not feasible".to_owned()
             };
-            writeln!(
+            write_line!(
                 f,
                 "  instead  {change:<16} {feasible:<12}  peak {}; least available {}",
                 counts(&a.peak_machines),

@@ -3,6 +3,7 @@
 use core::fmt;
 
 pub(crate) use call_definitions::{New, Read};
+use json_reading::text::without_value;
 use serde::Serialize;
 
 use crate::model::shown;
@@ -244,11 +245,13 @@ impl<'n> Fields<'n, '_> {
 
     /// Ends the group: whatever nobody asked for is unknown, and what was not found is missing, unless an unknown name was meant to be it.
     pub(crate) fn finish(mut self) {
-        for (index, entry) in self.entries.iter().enumerate() {
+        let mut seen = BTreeSet::new();
+        for entry in self.entries {
             let name = super::canonical_name(&self.path, &entry.key);
+            let is_duplicate = !seen.insert(name);
+            let name = &*without_value(name);
             let path = self.path_of(name);
-            let is_same = |e: &Entry| super::canonical_name(&self.path, &e.key) == name;
-            let (code, message, hint) = if self.entries[..index].iter().any(is_same) {
+            let (code, message, hint) = if is_duplicate {
                 let message = format!("{} is given twice", quoted(name));
                 (
                     Code::DuplicateField,
@@ -357,7 +360,10 @@ impl Read for BTreeMap<String, String> {
         let before = reader.findings.len();
         for entry in entries {
             let mut path = path.to_string();
-            push(&mut path, &entry.key);
+            match entry.value.value {
+                Value::Null => push(&mut path, &without_value(&entry.key)),
+                _ => push(&mut path, &entry.key),
+            }
             if let Some(value) = String::read(&entry.value, &path, reader)
                 && map.insert(entry.key.clone(), value).is_some()
             {

@@ -151,8 +151,10 @@ impl AnyDocument {
     /// Reads each document of a text in which several stand, with `---` between them. Mistakes have their places in the whole text.
     #[must_use]
     pub fn parse_all(text: &str, file: &str) -> Vec<Result<Self, Error>> {
-        let texts = texts(text);
-        texts.iter().map(|text| Self::parse(text, file)).collect()
+        match texts(text) {
+            Ok(texts) => texts.iter().map(|text| Self::parse(text, file)).collect(),
+            Err(error) => vec![Err(error.in_file(file).into())],
+        }
     }
 
     /// Who carries it out: Palette or Cluster API, or this program itself where MAAS is enough.

@@ -2,33 +2,81 @@
 
 use std::path::Path;
 
-use sdk_transport::Error;
+use sdk_transport::{Error, file};
 
 /// The text of a file, and its name for people.
 pub(crate) fn read_file(path: &Path) -> Result<(String, String), Error> {
     let file = path.display().to_string();
-    let bytes = std::fs::read(path)
+    let bytes = file::read(path)
         .map_err(|error| Error::invalid_input(format!("cannot read {file}: {error}")))?;
     Ok((decode(&bytes, &file)?, file))
 }
 
-/// The text of a file that a document names in a field: it lies in the folder of the document.
+/// Returns whether a value is clearly a path, so that an error can repeat it although no such file exists.
+///
+/// Any other value may be a secret that was given in place of a file name.
+pub(crate) fn looks_like_path(value: &str) -> bool {
+    let is_plain = |character: char| character.is_alphanumeric() || "._-~/\\".contains(character);
+    let extension = Path::new(value).extension();
+    let has_extension = extension.is_some_and(|extension| (1..=5).contains(&extension.len()));
+    let has_prefix = ["/", "./", "../", "~/"]
+        .iter()
+        .any(|prefix| value.starts_with(prefix));
+    value.chars().all(is_plain) && (has_extension || has_prefix)
+}
+
+/// Reads the files that one document refers to, such as user data and addons.
 #[cfg(feature = "cluster-api-and-pools")]
-pub(crate) fn read_beside(folder: &Path, name: &str, field: &str) -> Result<String, Error> {
-    let (text, _) = read_file(&folder.join(name.trim())).map_err(|error| {
-        let hint = error.hint().map(str::to_owned);
+pub(crate) struct ReferencedFiles<'a> {
+    folder: &'a Path,
+    bytes_read: usize,
+}
+
+#[cfg(feature = "cluster-api-and-pools")]
+impl<'a> ReferencedFiles<'a> {
+    /// Maximum total size. A document can refer to the same large file thousands of times.
+    const MAX_BYTES: usize = 256 << 20;
+
+    pub(crate) fn in_folder(folder: &'a Path) -> Self {
+        Self {
+            folder,
+            bytes_read: 0,
+        }
+    }
+
+    /// Reads the file `name`, which is the value of `field`.
+    pub(crate) fn read(&mut self, name: &str, field: &str) -> Result<String, Error> {
         let advice = "name a file beside the document, or write the text with `|`";
-        Error::invalid_input(format!("{field}: {}", error.message()))
-            .with_hint(hint.unwrap_or_else(|| advice.to_owned()))
-    })?;
-    Ok(text)
+        let path = self.folder.join(name.trim());
+        if !looks_like_path(name.trim()) && !path.exists() {
+            let message =
+                format!("{field}: a single line is read as a file name, and there is no such file");
+            return Err(Error::invalid_input(message).with_hint(advice));
+        }
+        let (text, _) = read_file(&path).map_err(|error| {
+            Error::invalid_input(format!("{field}: {}", error.message()))
+                .with_hint(error.hint().unwrap_or(advice))
+        })?;
+        self.bytes_read += text.len();
+        if self.bytes_read > Self::MAX_BYTES {
+            let limit = file::size_text(Self::MAX_BYTES);
+            return Err(Error::invalid_input(format!(
+                "{field}: the files that the document refers to exceed the limit of {limit} in total"
+            )));
+        }
+        Ok(text)
+    }
 }
 
 /// The text of a file: UTF-8, or UTF-16 with its byte-order mark, as some editors on Windows save it. The mark is no part of the text.
 ///
 /// # Errors
-/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other encoding, with the line.
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other encoding, with the line, and for more than 32 MiB.
 pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
+    if bytes.len() > file::MAX_FILE_BYTES {
+        let error = file::too_large(file::MAX_FILE_BYTES);
+        return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
+    }
     let wide = |from: fn([u8; 2]) -> u16| {
         let units = bytes[2..]
             .chunks(2)

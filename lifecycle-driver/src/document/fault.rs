@@ -20,6 +20,21 @@ pub(super) struct Limits {
 }
 
 impl Limits {
+    pub(super) fn too_many_documents(&self, at: Option<Position>) -> Fault {
+        match self.texts {
+            1 => fault(
+                at,
+                "the text holds more than one document",
+                "keep one document per file",
+            ),
+            limit => fault(
+                at,
+                format!("the text exceeds the limit of {limit} documents"),
+                self.hint,
+            ),
+        }
+    }
+
     pub(super) fn too_deep(&self, at: Option<Position>) -> Fault {
         let message = format!("values are nested more than {} deep", self.depth);
         fault(at, message, "look for brackets that are not closed")

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Entry, Node, Value};
 use lifecycle_core::{Code, Finding};
+use sdk_transport::text::without_value;
 
 use super::yaml;
 
@@ -114,7 +115,9 @@ fn stand_in<'n>(stand_ins: &'n Node, path: &[String]) -> Option<&'n Node> {
 
 /// Whether the entry is the one that a path calls so: the old word for the control plane is read as the new one.
 fn is_named(entry: &Entry, token: &str) -> bool {
-    entry.key == token || (entry.key == "master" && token == "control_plane")
+    entry.key == token
+        || without_value(&entry.key) == token
+        || (entry.key == "master" && token == "control_plane")
 }
 
 /// What a path's token leads to: of two entries of one name the last.

@@ -2,10 +2,23 @@
 
 use std::borrow::Cow;
 
+use sdk_transport::file::size_text;
+
+use super::DocumentError;
+use super::fault::fault;
 use super::mistakes::without_fence;
 
+/// Maximum number of documents in one file.
+const MAX_DOCUMENTS: usize = 1_000;
+
+/// Maximum size of a file with several documents.
+const MAX_BYTES: usize = 8 << 20;
+
+/// Maximum number of lines in a file with several documents. Each document is padded with the lines before it.
+const MAX_LINES: usize = 100_000;
+
 /// The text of each document. What stands before it is left out but for the line breaks, so that its mistakes have their places in the whole text.
-pub(crate) fn texts(text: &str) -> Vec<Cow<'_, str>> {
+pub(crate) fn texts(text: &str) -> Result<Vec<Cow<'_, str>>, DocumentError> {
     let whole = without_fence(text.strip_prefix('\u{feff}').unwrap_or(text));
     let (mut parts, mut begin, mut end) = (Vec::new(), 0, 0);
     // What stands before the first mark, such as a directive, belongs to the document behind it.
@@ -26,13 +39,30 @@ pub(crate) fn texts(text: &str) -> Vec<Cow<'_, str>> {
     parts.push(begin..end);
     parts.retain(|part| whole[part.clone()].lines().any(says_something));
     if parts.is_empty() {
-        return vec![Cow::Borrowed(text)];
+        return Ok(vec![Cow::Borrowed(text)]);
     }
+    check_size(&whole, parts.len())?;
+    let (mut lines_before, mut counted_to) = (0, 0);
     let alone = parts.into_iter().map(|part| {
-        let before = whole[..part.start].matches('\n').count();
-        Cow::Owned("\n".repeat(before) + &whole[part])
+        lines_before += whole[counted_to..part.start].matches('\n').count();
+        counted_to = part.start;
+        Cow::Owned("\n".repeat(lines_before) + &whole[part])
     });
-    alone.collect()
+    Ok(alone.collect())
+}
+
+fn check_size(text: &str, documents: usize) -> Result<(), DocumentError> {
+    let limit = match documents {
+        // The parser has the limits for a single document.
+        1 => return Ok(()),
+        _ if documents > MAX_DOCUMENTS => format!("{MAX_DOCUMENTS} documents"),
+        _ if text.len() > MAX_BYTES => size_text(MAX_BYTES),
+        _ if text.lines().count() > MAX_LINES => format!("{MAX_LINES} lines"),
+        _ => return Ok(()),
+    };
+    let message = format!("the file exceeds the limit of {limit}");
+    let fault = fault(None, message, "split it into several files");
+    Err(DocumentError::new(vec![fault]))
 }
 
 /// YAML takes these three letters at the beginning of a line for a mark wherever they stand, also within a text.
@@ -57,7 +87,7 @@ mod tests {
     fn each_document_has_its_lines() {
         let text =
             "\u{feff}# two\n---\na: 1\n--- # empty\n---\r\nb: |\n  ---\n  c\n...\n--- {d: 2}\n";
-        let texts = texts(text);
+        let texts = texts(text).unwrap();
         let lines = |text: &str| text.lines().take_while(|line| line.is_empty()).count();
         let begins: Vec<usize> = texts.iter().map(|text| lines(text)).collect();
         assert_eq!(begins, [0, 4, 9], "{texts:?}");
@@ -65,13 +95,27 @@ mod tests {
     }
 
     #[test]
+    fn oversized_file_is_rejected_with_its_limit() {
+        let documents = |count: usize| "---\na: 1\n".repeat(count);
+        assert_eq!(texts(&documents(1_000)).unwrap().len(), 1_000);
+        for (text, limit) in [
+            (documents(20_000), "1000 documents"),
+            ("\n".repeat(MAX_LINES) + &documents(2), "100000 lines"),
+            (documents(2) + &"#".repeat(MAX_BYTES), "8 MiB"),
+        ] {
+            let error = texts(&text).unwrap_err().to_string();
+            assert!(error.contains(limit), "{error}");
+        }
+    }
+
+    #[test]
     fn one_document_is_the_whole_text() {
         let directive = "%YAML 1.2\n# one\n---\na: 1\n  # more\n";
         for text in ["", "# nothing", "a: 1", directive] {
-            assert_eq!(texts(text), [text]);
+            assert_eq!(texts(text).unwrap(), [text]);
         }
-        assert_eq!(texts("a: 1\n---\n# nothing\n"), ["a: 1\n"]);
-        assert_eq!(texts("---\n---\na: 1"), ["\n---\na: 1"]);
-        assert_eq!(texts("```yaml\na: 1\n```"), ["\na: 1\n"]);
+        assert_eq!(texts("a: 1\n---\n# nothing\n").unwrap(), ["a: 1\n"]);
+        assert_eq!(texts("---\n---\na: 1").unwrap(), ["\n---\na: 1"]);
+        assert_eq!(texts("```yaml\na: 1\n```").unwrap(), ["\na: 1\n"]);
     }
 }

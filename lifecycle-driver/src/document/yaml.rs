@@ -8,6 +8,7 @@ use std::collections::{HashMap, HashSet};
 use lifecycle_core::spec::tree::{Entry, Node, Position, Value};
 use saphyr::Scalar;
 use saphyr_parser::{Event, Parser, ScalarStyle};
+use sdk_transport::file::size_text;
 
 use super::fault::{Fault, Limits, fault, position};
 use super::{aliases, mistakes};
@@ -94,9 +95,10 @@ fn read_within(text: &str, limits: Limits) -> Result<Vec<Node>, Fault> {
         return Err(fault(
             None,
             format!(
-                "the text has {} bytes, more than {}",
+                "the text has {} bytes, more than {} (the limit of {})",
                 text.len(),
-                limits.bytes
+                limits.bytes,
+                size_text(limits.bytes)
             ),
             limits.hint,
         ));
@@ -128,11 +130,9 @@ fn read_within(text: &str, limits: Limits) -> Result<Vec<Node>, Fault> {
 impl Builder {
     fn on(&mut self, event: Event<'_>, at: Position) -> Result<(), Fault> {
         match event {
-            Event::DocumentStart(_) if self.roots.len() >= self.limits.texts => Err(fault(
-                Some(at),
-                "the text holds more than one document",
-                "keep one document per file",
-            )),
+            Event::DocumentStart(_) if self.roots.len() >= self.limits.texts => {
+                Err(self.limits.too_many_documents(Some(at)))
+            }
             Event::DocumentStart(_)
             | Event::DocumentEnd
             | Event::Nothing

@@ -106,7 +106,7 @@ impl Identity {
 
 /// The token in a file, or what is wrong with the file.
 fn token_in(path: &Path) -> Result<Secret, String> {
-    let text = std::fs::read_to_string(path).map_err(|error| error.to_string())?;
+    let text = sdk_transport::file::read_to_string(path).map_err(|error| error.to_string())?;
     match text.trim() {
         "" => Err("it is empty".to_owned()),
         token => Ok(token.into()),

@@ -40,7 +40,7 @@ pub(super) struct Entry<'a> {
 impl KubeconfigFiles {
     /// One file.
     pub(super) fn one(path: &Path) -> Result<Self, Error> {
-        let bytes = std::fs::read(path).map_err(|error| unreadable(path, &error))?;
+        let bytes = sdk_transport::file::read(path).map_err(|error| unreadable(path, &error))?;
         Ok(Self {
             files: vec![File::read(path, &bytes)?],
             kubectl: format!("kubectl --kubeconfig {}", path.display()),
@@ -70,7 +70,7 @@ impl KubeconfigFiles {
         });
         let mut files = Vec::new();
         for path in &paths {
-            match std::fs::read(path) {
+            match sdk_transport::file::read(path) {
                 Ok(bytes) => files.push(File::read(path, &bytes)?),
                 Err(error) if error.kind() == NotFound => {}
                 Err(error) => return Err(unreadable(path, &error)),
@@ -177,7 +177,8 @@ impl File {
             false => host,
         };
         let path = folder.join("token");
-        let namespace = std::fs::read_to_string(folder.join("namespace")).unwrap_or_default();
+        let namespace =
+            sdk_transport::file::read_to_string(folder.join("namespace")).unwrap_or_default();
         let config = json!({
             "current-context": "pod",
             "contexts": [{"name": "pod", "context": {"cluster": "pod", "user": "pod", "namespace": namespace.trim()}}],
@@ -220,7 +221,7 @@ impl<'a> Entry<'a> {
         let Some(path) = self.text(name).map(|path| self.resolve(path)) else {
             return Ok(None);
         };
-        std::fs::read(&path).map(Some).map_err(|error| {
+        sdk_transport::file::read(&path).map(Some).map_err(|error| {
             let (file, path) = (self.file(), path.display());
             Error::invalid_input(format!("`{name}` of {file}: cannot read {path}: {error}"))
         })

@@ -15,7 +15,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use http::{Method, Request, Response, header};
 use sdk_transport::{
-    Call, ClientOptions, Error, ErrorKind, HttpClient, Redactor, RetryPolicy, environment,
+    Call, ClientOptions, Error, ErrorKind, HttpClient, Redactor, RetryPolicy, environment, lenient,
+    list_size::ListSize,
 };
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -133,11 +134,19 @@ impl ApiServer {
         filter: &str,
     ) -> Result<Vec<T>, Error> {
         let (mut all, mut next) = (Vec::new(), String::new());
+        let mut size = ListSize::default();
+        let unreadable = |error| self.client.unreadable(operation, &error);
         loop {
             let path = format!("{path}?limit={PAGE}{filter}{next}");
-            let page: Page<T> = self.get(operation, &path).await?;
-            all.extend(page.items.unwrap_or_default());
-            if page.metadata.next.is_empty() {
+            let call = self.call(operation, Method::GET, &path, None)?;
+            let body = self.execute(&call).await?.into_body();
+            let page: Page<T> = lenient::decode(&body).map_err(unreadable)?;
+            let items = page.items.unwrap_or_default();
+            let has_next = !page.metadata.next.is_empty();
+            size.add_page(&body, items.len(), has_next, self.client.limits())
+                .map_err(unreadable)?;
+            all.extend(items);
+            if !has_next {
                 return Ok(all);
             }
             next = format!("&continue={}", page.metadata.next);

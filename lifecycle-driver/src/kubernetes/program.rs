@@ -7,16 +7,21 @@ use std::time::Duration;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use jiff::Timestamp;
-use sdk_transport::{Error, ErrorKind, Secret, environment};
+use sdk_transport::input::{self, Quoting};
+use sdk_transport::{Error, ErrorKind, Secret, environment, file};
 use serde::Deserialize;
 use serde_json::{Value, json};
-use tokio::process::Command;
+use tokio::io::{AsyncRead, AsyncReadExt};
+use tokio::process::{Child, Command};
 use tokio::time::timeout;
 
 use super::kubeconfig_files::Entry;
 
 /// A program that takes longer waits for a person.
 const PATIENCE: Duration = Duration::from_secs(25);
+
+/// Maximum size of a credential plugin's standard output, and of its standard error.
+const MAX_OUTPUT_BYTES: usize = 1 << 20;
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -75,9 +80,11 @@ impl Program {
     /// Reads the entry `exec` of a user.
     pub(super) fn read(exec: &Value, user: Entry<'_>, trial: String) -> Result<Self, Error> {
         let file = user.file();
-        let mut program = Self::deserialize(exec).map_err(|error| {
-            Error::invalid_input(format!("`exec` of a user in {file}: {error}"))
-        })?;
+        // `args` and `env` often hold secrets, which serde's own message would repeat.
+        let mut program: Self =
+            input::from_json("", &exec.to_string(), Quoting::Never).map_err(|error| {
+                Error::invalid_input(format!("`exec` of a user in {file}: {}", error.message()))
+            })?;
         program.file = file;
         program.trial = trial;
         // As `kubectl` does: a path counts from the kubeconfig, a name is looked for among the installed programs.
@@ -129,11 +136,17 @@ impl Program {
             .env("KUBERNETES_EXEC_INFO", asked.to_string())
             .stdin(Stdio::null())
             .kill_on_drop(true);
-        let output = timeout(PATIENCE, command.output()).await;
+        let child = command
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn();
+        let child = child.map_err(|error| self.not_started(&error))?;
+        let output = timeout(PATIENCE, bounded_output(child)).await;
         let output = output.map_err(|_| {
             self.failed(&format!("gave none within {} seconds", PATIENCE.as_secs()))
         })?;
-        let output = output.map_err(|error| self.not_started(&error))?;
+        let output =
+            output.map_err(|error| self.failed(&format!("wrote unreadable output: {error}")))?;
         if !output.status.success() {
             return Err(self.failed(&last_words(&output)));
         }
@@ -162,7 +175,7 @@ impl Program {
         let message = format!("cannot run {command}, which {file} names for credentials: {error}");
         let hint = match self.install_hint.trim() {
             "" => "install it, or write a kubeconfig with the token of a service account",
-            hint => hint,
+            hint => &hint.split_whitespace().collect::<Vec<_>>().join(" "),
         };
         Error::invalid_input(message).with_hint(hint)
     }
@@ -176,6 +189,27 @@ impl Program {
         );
         Error::new(ErrorKind::Unauthorized, message).with_hint(hint)
     }
+}
+
+/// Waits for a process to exit. Fails as soon as it writes more than [`MAX_OUTPUT_BYTES`].
+async fn bounded_output(mut child: Child) -> io::Result<Output> {
+    async fn read(pipe: Option<impl AsyncRead + Unpin>) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::new();
+        if let Some(pipe) = pipe {
+            let mut pipe = pipe.take(MAX_OUTPUT_BYTES as u64 + 1);
+            pipe.read_to_end(&mut bytes).await?;
+        }
+        if bytes.len() > MAX_OUTPUT_BYTES {
+            return Err(file::too_large(MAX_OUTPUT_BYTES));
+        }
+        Ok(bytes)
+    }
+    let (stdout, stderr) = tokio::try_join!(read(child.stdout.take()), read(child.stderr.take()))?;
+    Ok(Output {
+        status: child.wait().await?,
+        stdout,
+        stderr,
+    })
 }
 
 /// How a program failed: its status, and the last line that it wrote about it.

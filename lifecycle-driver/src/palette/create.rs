@@ -7,6 +7,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
 use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions};
+use sdk_transport::write_escaped;
 use sdk_transport::{Error, ErrorKind};
 
 use super::checked_update::unblocked;
@@ -43,7 +44,7 @@ pub struct CreatedCluster {
 impl fmt::Display for CreatedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (time, nodes) = (duration_text(self.duration_s), self.look.nodes.len());
-        write!(
+        write_escaped!(
             f,
             "{} is running and healthy after {time}: {nodes} nodes",
             self.name

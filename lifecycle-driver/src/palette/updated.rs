@@ -4,6 +4,7 @@ use std::fmt;
 
 use call_definitions::plain;
 use lifecycle_core::{MachineStatus, Plan, duration_text};
+use sdk_transport::{text::OneLine, write_escaped, write_line};
 
 use crate::compare::Comparison;
 use crate::look::Look;
@@ -34,13 +35,13 @@ impl fmt::Display for UpdatePreview {
             writeln!(f, "Nothing differs")?;
         }
         for change in &self.changes {
-            writeln!(f, "{change}")?;
+            write_line!(f, "{change}")?;
         }
         if self.needs_approval {
-            writeln!(f, "{NEEDS_APPROVAL}")?;
+            write_line!(f, "{NEEDS_APPROVAL}")?;
         }
         for warning in &self.warnings {
-            writeln!(f, "! {warning}")?;
+            write_line!(f, "! {warning}")?;
         }
         self.plan.fmt(f)
     }
@@ -71,23 +72,23 @@ impl fmt::Display for UpdatedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let waited_s = self.comparison.observed.duration_s;
         if self.changes.is_empty() && waited_s == 0 {
-            write!(f, "{} was as described already", self.name)?;
+            write_escaped!(f, "{} was as described already", self.name)?;
         } else {
             let time = duration_text(waited_s);
-            write!(f, "{} is as described after {time}", self.name)?;
+            write_escaped!(f, "{} is as described after {time}", self.name)?;
         }
         self.changes
             .iter()
-            .try_for_each(|change| write!(f, "\n  {change}"))?;
+            .try_for_each(|change| write!(f, "\n  {}", OneLine(change)))?;
         let machines = self.look.machines.iter();
         let erased = machines.filter(|machine| machine.status == MachineStatus::DiskErasing);
         let erased: Vec<&str> = erased.map(|machine| &*machine.hostname).collect();
         if !erased.is_empty() {
             let names = erased.join(", ");
-            write!(f, "\nMAAS is still erasing the disks of {names}")?;
+            write!(f, "\nMAAS is still erasing the disks of {}", OneLine(names))?;
         }
         self.warnings
             .iter()
-            .try_for_each(|warning| write!(f, "\n! {warning}"))
+            .try_for_each(|warning| write!(f, "\n! {}", OneLine(warning)))
     }
 }

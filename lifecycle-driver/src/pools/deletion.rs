@@ -5,6 +5,7 @@ use std::fmt;
 use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::duration_text;
+use sdk_transport::write_escaped;
 use sdk_transport::{Error, ErrorKind};
 
 use super::between_polls::BetweenPolls;
@@ -34,13 +35,13 @@ impl fmt::Display for ReleasedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (name, machines) = (&self.name, self.machines.join(", "));
         if machines.is_empty() {
-            return write!(
+            return write_escaped!(
                 f,
                 "{name}: MAAS has its machines back, and keeps them for nobody"
             );
         }
         let time = duration_text(self.duration_s);
-        write!(
+        write_escaped!(
             f,
             "{name}: MAAS has its machines back after {time}: {machines}"
         )

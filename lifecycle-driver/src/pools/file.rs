@@ -9,7 +9,7 @@ use lifecycle_core::{ClusterSpec, Severity};
 use sdk_transport::Error;
 
 use crate::Problem;
-use crate::document::{read_beside, read_checked_pools, read_file};
+use crate::document::{ReferencedFiles, read_checked_pools, read_file};
 
 /// What a document says of its pools that can be scaled, by their names.
 pub(super) type SaidSizes = BTreeMap<String, u32>;
@@ -80,12 +80,13 @@ impl PoolsFile {
             let text = pool.user_data.as_ref()?;
             Some((pool.name.clone(), text))
         });
+        let mut files = ReferencedFiles::in_folder(&self.folder);
         given
             .map(|(pool, text)| {
                 if text.trim_end().contains('\n') || text.starts_with('#') && text.ends_with('\n') {
                     return Ok((pool, user_data(text)));
                 }
-                let read = read_beside(&self.folder, text, &format!("user_data of {pool}"))?;
+                let read = files.read(text, &format!("user_data of {pool}"))?;
                 Ok((pool, user_data(&read)))
             })
             .collect()
@@ -103,8 +104,8 @@ impl PoolsFile {
         if problems.is_empty() {
             return Ok(());
         }
-        let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        Err(Error::invalid_input(lines.join("\n"))
+        Err(Error::invalid_input("")
+            .with_lines(&problems)
             .with_details(serde_json::json!({ "problems": problems })))
     }
 

@@ -7,6 +7,7 @@ use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Plan, PreviewOptions, decide, duration_text, preview};
 use sdk_transport::Error;
+use sdk_transport::{write_escaped, write_line};
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
@@ -96,20 +97,20 @@ impl PoolsPreview {
 /// First how many machines go, how many at a time, and how long it takes. Names and steps follow if they are few, or with `{:#}`.
 impl fmt::Display for PoolsPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.headline())?;
+        write_escaped!(f, "{}", self.headline())?;
         if self.feasible {
             f.write_str(&duration(&self.plan))?;
         }
         writeln!(f)?;
         if self.feasible && !self.releases.is_empty() {
             let releases = names(&self.releases, f.alternate());
-            writeln!(f, "  Machines that will be given back: {releases}")?;
+            write_line!(f, "  Machines that will be given back: {releases}")?;
             if let Some(hint) = Turnover::of(&self.plan).hint() {
-                writeln!(f, "  {hint}")?;
+                write_line!(f, "  {hint}")?;
             }
         }
         if let Some(got_by) = &self.got_by {
-            writeln!(f, "  {got_by}")?;
+            write_line!(f, "  {got_by}")?;
         }
         write_notes(f, '✗', self.blockers.iter().map(Note::from))?;
         write_notes(f, '!', self.warnings.iter().map(Note::from))?;
@@ -118,10 +119,10 @@ impl fmt::Display for PoolsPreview {
             return Ok(());
         }
         if self.steps.len() > FEW_STEPS && !f.alternate() {
-            return writeln!(f, "  {} steps, which are in `steps`", self.steps.len());
+            return write_line!(f, "  {} steps, which are in `steps`", self.steps.len());
         }
         for (after, actions) in &self.steps {
-            writeln!(f, "  after {:<10} {actions}", duration_text(*after))?;
+            write_line!(f, "  after {:<10} {actions}", duration_text(*after))?;
         }
         Ok(())
     }

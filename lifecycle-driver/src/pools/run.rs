@@ -6,6 +6,7 @@ use call_definitions::plain;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{PreviewOptions, duration_text};
 use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{text::OneLine, write_escaped};
 
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
@@ -42,9 +43,9 @@ impl fmt::Display for AppliedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let machines = counted(self.look.nodes.len(), "machine");
         let time = duration_text(self.duration_s);
-        write!(f, "{} is as described after {time}: {machines}", self.name)?;
+        write_escaped!(f, "{} is as described after {time}: {machines}", self.name)?;
         let mut warnings = self.warnings.iter();
-        warnings.try_for_each(|warning| write!(f, "\n  ! {warning}"))
+        warnings.try_for_each(|warning| write!(f, "\n  ! {}", OneLine(warning)))
     }
 }
 

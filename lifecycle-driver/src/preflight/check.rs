@@ -6,6 +6,7 @@ use call_definitions::plain;
 use lifecycle_core::NetworkOwner;
 use lifecycle_core::spec::tree::Positions;
 use sdk_transport::Error;
+use sdk_transport::write_line;
 
 use crate::Problem;
 
@@ -217,9 +218,9 @@ impl fmt::Display for Preflight {
                 CheckOutcome::Failed => "FAILED",
                 CheckOutcome::Skipped => "skipped",
             };
-            writeln!(f, "{mark:<8} {:<16} {}", check.name.title(), check.summary)?;
+            write_line!(f, "{mark:<8} {:<16} {}", check.name.title(), check.summary)?;
             for problem in &check.problems {
-                writeln!(f, "         {problem}")?;
+                write_line!(f, "         {problem}")?;
             }
         }
         Ok(())

@@ -125,7 +125,7 @@ impl HttpClient {
                 )
             })
             .collect();
-        let mut error = Error::new(failure.kind, clean(&failure.message))
+        let mut error = Error::new(failure.kind, clean(&failure.message).trim_end())
             .with_status(status.as_u16())
             .with_server_code(failure.server_code.as_deref().map(clean))
             .with_reference(failure.reference.as_deref().map(clean))

@@ -20,6 +20,10 @@ pub struct Limits {
     pub max_body: usize,
     /// The longest single element of a list that is read while it arrives. Default 16 MiB.
     pub max_element: usize,
+    /// Maximum number of elements in one list, over all its pages. Default 200,000.
+    pub max_list_elements: usize,
+    /// Maximum size of one list over all its pages, in bytes after decompression and without indentation. Default 1 GiB.
+    pub max_list_bytes: usize,
 }
 
 impl Default for Limits {
@@ -27,6 +31,8 @@ impl Default for Limits {
         Self {
             max_body: 64 << 20,
             max_element: 16 << 20,
+            max_list_elements: 200_000,
+            max_list_bytes: 1 << 30,
         }
     }
 }

@@ -11,11 +11,16 @@ use tokio::{
 };
 use tracing::{Instrument, field::Empty};
 
-use super::{Call, HttpClient, Patience, change_log::Change, failed::outcome_unknown};
+use super::{Call, HttpClient, Limits, Patience, change_log::Change, failed::outcome_unknown};
+use crate::file::size_text;
+use crate::list_size::{ListSize, check_response, exceeded};
 use crate::{BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::in_words};
 
 /// The longest time for the body of an error, whose status says most already.
 const ERROR_BODY: Duration = Duration::from_secs(10);
+
+/// Maximum size of an error response. A larger body is dropped, and the error reports only the status.
+const MAX_ERROR_BODY: usize = 1 << 20;
 
 /// How one attempt failed.
 pub(super) struct Attempt {
@@ -53,14 +58,14 @@ pub(super) trait Receiver: Send {
 /// Keeps the body as a whole.
 pub(super) struct Whole {
     pub(super) body: BytesMut,
-    limit: usize,
+    limits: Limits,
 }
 
 impl Whole {
-    pub(super) fn new(limit: usize) -> Self {
+    pub(super) fn new(limits: Limits) -> Self {
         Self {
             body: BytesMut::new(),
-            limit,
+            limits,
         }
     }
 }
@@ -71,14 +76,15 @@ impl Receiver for Whole {
     }
 
     fn take(&mut self, piece: &[u8]) -> Result<(), Error> {
-        if self.body.len() + piece.len() > self.limit {
-            return Err(Error::new(
-                ErrorKind::TooLarge,
-                format!("the answer is longer than {} bytes", self.limit),
-            ));
+        if self.body.len() + piece.len() > self.limits.max_body {
+            return Err(exceeded("the response", &size_text(self.limits.max_body)));
         }
         self.body.extend_from_slice(piece);
         Ok(())
+    }
+
+    fn end(&mut self) -> Result<(), Error> {
+        check_response(&self.body, &self.limits)
     }
 }
 
@@ -97,17 +103,22 @@ pub(super) type Listener<'a> = dyn FnMut(Heard<'_>) -> Result<(), Error> + Send 
 pub(super) struct Elements<'a> {
     pub(super) unreadable: Vec<Error>,
     splitter: ElementSplitter,
-    max_element: usize,
+    limits: &'a Limits,
+    size: ListSize,
+    /// Bytes received, including the whitespace that the splitter drops.
+    received: usize,
     index: usize,
     listener: &'a mut Listener<'a>,
 }
 
 impl<'a> Elements<'a> {
-    pub(super) fn new(max_element: usize, listener: &'a mut Listener<'a>) -> Self {
+    pub(super) fn new(limits: &'a Limits, listener: &'a mut Listener<'a>) -> Self {
         Self {
             unreadable: Vec::new(),
-            splitter: ElementSplitter::new(max_element),
-            max_element,
+            splitter: ElementSplitter::new(limits.max_element),
+            limits,
+            size: ListSize::default(),
+            received: 0,
             index: 0,
             listener,
         }
@@ -117,16 +128,28 @@ impl<'a> Elements<'a> {
 impl Receiver for Elements<'_> {
     fn begin(&mut self) {
         self.unreadable.clear();
-        self.splitter = ElementSplitter::new(self.max_element);
+        self.splitter = ElementSplitter::new(self.limits.max_element);
+        self.size = ListSize::default();
+        self.received = 0;
         self.index = 0;
         self.unreadable
             .extend((self.listener)(Heard::Beginning).err());
     }
 
     fn take(&mut self, piece: &[u8]) -> Result<(), Error> {
+        // Indentation is about half of a list from MAAS.
+        let max_received = self.limits.max_list_bytes.saturating_mul(2);
+        self.received = self.received.saturating_add(piece.len());
+        if self.received > max_received {
+            let limit = size_text(max_received);
+            return Err(exceeded("the list, including whitespace,", &limit));
+        }
         for element in self.splitter.push(piece)? {
-            let read = (self.listener)(Heard::Element(self.index, &element));
-            self.unreadable.extend(read.err());
+            self.size.add_element(&element, self.limits)?;
+            match (self.listener)(Heard::Element(self.index, &element)) {
+                Err(error) if error.kind() == ErrorKind::TooLarge => return Err(error),
+                read => self.unreadable.extend(read.err()),
+            }
             self.index += 1;
         }
         Ok(())
@@ -268,7 +291,10 @@ impl HttpClient {
         }
         let (head, body) = response.into_parts();
         if !status.is_success() {
-            let mut whole = Whole::new(shared.options.limits.max_body);
+            let mut whole = Whole::new(Limits {
+                max_body: shared.options.limits.max_body.min(MAX_ERROR_BODY),
+                ..Limits::default()
+            });
             let read = self.receive(call, status, body, patience, &mut whole);
             let complete = timeout(patience.silence.min(ERROR_BODY), read).await;
             // An error's body that breaks off, or never ends, still has its status.

@@ -11,6 +11,7 @@ use palette_client::{
     Gateway, GatewayAccountOptions, GatewayConfigOptions, PackOptions, ProfileOptions,
 };
 use sdk_transport::{Error, ErrorKind, Secret};
+use sdk_transport::{text::OneLine, write_escaped};
 
 use super::preview::as_installed;
 use super::{LEAST_DISK_GIB, as_cluster};
@@ -47,10 +48,10 @@ pub struct InstalledGateway {
 impl fmt::Display for InstalledGateway {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let time = duration_text(self.duration_s);
-        write!(f, "the gateway {} runs after {time}", self.name)?;
+        write_escaped!(f, "the gateway {} runs after {time}", self.name)?;
         self.changes
             .iter()
-            .try_for_each(|change| write!(f, "\n  {change}"))
+            .try_for_each(|change| write!(f, "\n  {}", OneLine(change)))
     }
 }
 

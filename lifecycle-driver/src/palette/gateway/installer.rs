@@ -3,6 +3,7 @@
 use std::fmt;
 
 use lifecycle_core::spec::{GatewayDocument, SecretSource};
+use sdk_transport::write_line;
 
 /// One of the vendor's installers: what to type, and what to answer.
 ///
@@ -19,14 +20,14 @@ pub struct VendorInstaller {
 
 impl fmt::Display for VendorInstaller {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{}", self.title)?;
+        write_line!(f, "{}", self.title)?;
         for command in &self.commands {
-            writeln!(f, "  $ {command}")?;
+            write_line!(f, "  $ {command}")?;
         }
         let width = self.answers.iter().map(|(asked, _)| asked.len()).max();
         let width = width.unwrap_or_default();
         for (asked, answer) in &self.answers {
-            writeln!(f, "    {asked:<width$}  {answer}")?;
+            write_line!(f, "    {asked:<width$}  {answer}")?;
         }
         Ok(())
     }

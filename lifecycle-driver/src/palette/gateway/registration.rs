@@ -27,7 +27,7 @@ impl Driver {
     ) -> Result<Gateway, Error> {
         let (gateways, name) = (self.palette.gateways(), &document.name);
         let mut waiting = waiting_for_account(gateways.list().await?.complete()?);
-        let earlier = std::fs::read_to_string(manifest).unwrap_or_default();
+        let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
         let earlier = Some(earlier).filter(|text| is_for(name, text));
         let mut own: Vec<String> = earlier
             .as_deref()

@@ -1,9 +1,11 @@
 //! A secret that a document names.
 
-use lifecycle_core::spec::SecretSource;
-use sdk_transport::{Error, Secret, environment};
+use std::path::Path;
 
-use crate::document::decode;
+use lifecycle_core::spec::SecretSource;
+use sdk_transport::{Error, Secret, environment, file};
+
+use crate::document::{decode, looks_like_path};
 
 /// Reads a secret from where a document says it is; `name` is the field, for the message.
 ///
@@ -14,13 +16,23 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
     let (text, place) = match source {
         SecretSource::Env(variable) => (
             environment::text(variable).ok_or_else(|| "it is not set".to_owned()),
-            format!("the variable {variable}"),
+            // The name may be the secret itself, given by mistake.
+            match variable
+                .chars()
+                .all(|it| matches!(it, 'A'..='Z' | '0'..='9' | '_'))
+            {
+                true => format!("the variable {variable}"),
+                false => "the given variable".to_owned(),
+            },
         ),
         SecretSource::File(path) => (
-            std::fs::read(path)
+            file::read(path)
                 .map_err(|error| error.to_string())
                 .and_then(|text| decode(&text, path).map_err(|error| error.message().to_owned())),
-            format!("the file {path}"),
+            match looks_like_path(path) || Path::new(path).exists() {
+                true => format!("the file {path}"),
+                false => "the given file".to_owned(),
+            },
         ),
         SecretSource::Prompt => {
             return Err(Error::invalid_input(format!("{name} has to be asked for"))

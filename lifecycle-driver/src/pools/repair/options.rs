@@ -5,6 +5,7 @@ use std::fmt;
 use call_definitions::{Setters, plain};
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, Pct, duration_text, moment_text};
+use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
@@ -66,13 +67,13 @@ pub struct RepairPreview {
 
 impl fmt::Display for SilentServer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} of {}: {}", self.name, self.pool, self.why)?;
+        write_escaped!(f, "{} of {}: {}", self.name, self.pool, self.why)?;
         if let Some(since_ms) = self.since_ms {
-            write!(f, ", since {}", moment_text(since_ms))?;
+            write_escaped!(f, ", since {}", moment_text(since_ms))?;
         }
         match (&self.next, self.next_ms) {
-            (Some(next), Some(at)) => write!(f, "; {next} at {}", moment_text(at)),
-            (Some(next), None) => write!(f, "; {next}"),
+            (Some(next), Some(at)) => write_escaped!(f, "; {next} at {}", moment_text(at)),
+            (Some(next), None) => write_escaped!(f, "; {next}"),
             (None, _) => f.write_str("; nothing more is allowed"),
         }
     }
@@ -81,11 +82,13 @@ impl fmt::Display for SilentServer {
 impl fmt::Display for RepairPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &*self.machines {
-            [] => writeln!(f, "all servers of {} answer", self.name)?,
+            [] => write_line!(f, "all servers of {} answer", self.name)?,
             machines => {
                 let servers = counted(machines.len(), "server");
-                writeln!(f, "{servers} of {} to look after", self.name)?;
-                machines.iter().try_for_each(|it| writeln!(f, "  {it}"))?;
+                write_line!(f, "{servers} of {} to look after", self.name)?;
+                machines
+                    .iter()
+                    .try_for_each(|it| write_line!(f, "  {it}"))?;
             }
         }
         write_notes(f, '!', self.warnings.iter().map(Note::from))
@@ -120,8 +123,8 @@ impl fmt::Display for RepairedServers {
             .map(|(what, names)| format!("{what}: {}", names.join(", ")))
             .collect();
         match &*said {
-            [] => write!(f, "{}: no server had to be brought back", self.name),
-            said => write!(f, "{}: {}", self.name, said.join("; ")),
+            [] => write_escaped!(f, "{}: no server had to be brought back", self.name),
+            said => write_escaped!(f, "{}: {}", self.name, said.join("; ")),
         }
     }
 }

@@ -5,6 +5,7 @@ use std::fmt;
 
 use call_definitions::{Setters, plain};
 use lifecycle_core::{Owner, duration_text};
+use sdk_transport::{write_escaped, write_line};
 use serde::{Deserialize, Serialize};
 
 use crate::preview_text::{Note, counted, names, rounded, write_notes};
@@ -78,19 +79,19 @@ impl fmt::Display for ServicePreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { name, machines, .. } = self;
         match (self.feasible(), &**machines) {
-            (false, _) => writeln!(f, "{name} cannot be serviced like this")?,
-            (true, []) => writeln!(f, "{name} has nothing to be serviced")?,
+            (false, _) => write_line!(f, "{name} cannot be serviced like this")?,
+            (true, []) => write_line!(f, "{name} has nothing to be serviced")?,
             (true, _) => {
                 let (servers, time) = (counted(machines.len(), "server"), rounded(self.most_s));
-                writeln!(
+                write_line!(
                     f,
                     "{servers} of {name} will be out of service in turns; it takes {time} at most"
                 )?;
-                writeln!(f, "  In this order: {}", names(machines, f.alternate()))?;
+                write_line!(f, "  In this order: {}", names(machines, f.alternate()))?;
             }
         }
         if !self.done.is_empty() {
-            writeln!(f, "  Done already: {}", names(&self.done, f.alternate()))?;
+            write_line!(f, "  Done already: {}", names(&self.done, f.alternate()))?;
         }
         write_notes(f, '✗', self.blockers.iter().map(Note::from))?;
         write_notes(f, '!', self.warnings.iter().map(Note::from))
@@ -112,8 +113,8 @@ impl fmt::Display for ServicedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (time, machines) = (duration_text(self.duration_s), self.machines.join(", "));
         match &*self.machines {
-            [] => write!(f, "{}: nothing was to be serviced", self.name),
-            _ => write!(f, "{}: serviced after {time}: {machines}", self.name),
+            [] => write_escaped!(f, "{}: nothing was to be serviced", self.name),
+            _ => write_escaped!(f, "{}: serviced after {time}: {machines}", self.name),
         }
     }
 }

@@ -1,0 +1,80 @@
+//! Reading files and streams with a size limit, so that a wrong path such as `/dev/zero` cannot exhaust memory.
+
+use std::fs::File;
+use std::io::{self, ErrorKind, Read};
+use std::path::Path;
+
+/// Maximum size of a configuration file, such as a document, a plan, a kubeconfig, a key or user data: 32 MiB.
+pub const MAX_FILE_BYTES: usize = 32 << 20;
+
+/// Reads a file of at most [`MAX_FILE_BYTES`].
+///
+/// # Errors
+/// As [`read_at_most`].
+pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
+    read_at_most(path, MAX_FILE_BYTES)
+}
+
+/// Reads a UTF-8 file of at most [`MAX_FILE_BYTES`].
+///
+/// # Errors
+/// As [`read_at_most`], and [`ErrorKind::InvalidData`] for another encoding.
+pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
+    io::read_to_string(read(path)?.as_slice())
+}
+
+/// Reads a file of at most `limit` bytes. The file may be a pipe or a device.
+///
+/// # Errors
+/// Those of the file system, and [`too_large`] for a larger file.
+pub fn read_at_most(path: impl AsRef<Path>, limit: usize) -> io::Result<Vec<u8>> {
+    let file = File::open(path)?;
+    if file.metadata()?.len() > limit as u64 {
+        return Err(too_large(limit));
+    }
+    read_stream(file, limit)
+}
+
+/// Reads a stream of at most `limit` bytes to its end.
+///
+/// # Errors
+/// Those of the stream, and [`too_large`] for a longer stream.
+pub fn read_stream(stream: impl Read, limit: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    let mut stream = stream.take(limit as u64);
+    stream.read_to_end(&mut bytes)?;
+    stream.set_limit(1);
+    if bytes.len() == limit && io::copy(&mut stream, &mut io::sink())? > 0 {
+        return Err(too_large(limit));
+    }
+    Ok(bytes)
+}
+
+/// The [`ErrorKind::FileTooLarge`] error for input beyond `limit` bytes.
+#[must_use]
+pub fn too_large(limit: usize) -> io::Error {
+    let message = format!("the size exceeds the limit of {}", size_text(limit));
+    io::Error::new(ErrorKind::FileTooLarge, message)
+}
+
+/// Formats a limit as `32 MiB`, or in bytes if it is not a whole number of MiB.
+#[must_use]
+pub fn size_text(bytes: usize) -> String {
+    match bytes {
+        1.. if bytes.is_multiple_of(1 << 30) => format!("{} GiB", bytes >> 30),
+        1.. if bytes.is_multiple_of(1 << 20) => format!("{} MiB", bytes >> 20),
+        _ => format!("{bytes} bytes"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stream_is_read_up_to_the_limit_and_no_further() {
+        assert_eq!(read_stream(&b"abc"[..], 3).unwrap(), b"abc");
+        let error = read_stream(io::repeat(b'x'), 1 << 20).unwrap_err();
+        assert_eq!(error.to_string(), "the size exceeds the limit of 1 MiB");
+    }
+}
