@@ -1,4 +1,4 @@
-//! Manifests that a new cluster gets: a ClusterResourceSet applies them as soon as its API server answers.
+//! Addon manifests, which a ClusterResourceSet applies as soon as the new cluster's API server responds.
 
 use base64::Engine;
 use lifecycle_core::spec::ClusterDocument;
@@ -10,17 +10,18 @@ use crate::Options;
 use crate::names::{ADDONS, CLUSTER_LABEL, name, object};
 use crate::objects::{find, kind_of, text};
 
-/// The only type of Secret that a ClusterResourceSet takes.
+/// The only Secret type that a ClusterResourceSet accepts.
 pub(crate) const SECRET_TYPE: &str = "addons.cluster.x-k8s.io/resource-set";
 
-/// `kubectl apply` keeps a copy of each object in an annotation, and annotations have 256 KiB: so large a part can be, written as JSON.
+/// Maximum JSON size of a part for client-side `kubectl apply`, which copies each object into an annotation of at most
+/// 256 KiB.
 const EASY: usize = 250_000;
-/// A ConfigMap and a Secret have 1 MiB, with their names and labels.
+/// Maximum size of a part. A ConfigMap or Secret is limited to 1 MiB, including its metadata.
 const MOST: usize = 1_000_000;
-/// A ClusterResourceSet names so many at most.
+/// Maximum number of resources in a ClusterResourceSet.
 const MOST_PARTS: usize = 100;
 
-/// The objects with the addons, and what is to be said about these.
+/// Returns the objects that hold the addons, and any findings about them.
 pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Value>, Vec<Finding>) {
     let (mut objects, mut references, mut findings) = (Vec::new(), Vec::new(), Vec::new());
     if document.addons.is_empty() {
@@ -96,12 +97,12 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Val
     (objects, findings)
 }
 
-/// The key of an addon: that of all of its parts.
+/// Returns the data key that all parts of an addon share.
 fn key(index: usize) -> String {
     format!("addon-{}.yaml", index + 1)
 }
 
-/// Whether a Secret is among the objects in a text, however that is written.
+/// Returns whether the YAML text contains a Secret, including inside a List.
 fn holds_secret(text: &str) -> bool {
     fn is_secret(object: &Yaml<'_>) -> bool {
         let field = |name: &str| object.as_mapping_get(name);
@@ -117,12 +118,12 @@ fn holds_secret(text: &str) -> bool {
     }
 }
 
-/// How long a text is within JSON.
+/// Returns the length of the text as a JSON string.
 fn written(text: &str) -> usize {
     Value::from(text).to_string().len()
 }
 
-/// A text of several YAML documents, cut between them into parts that are easy to apply. Together they are the text.
+/// Splits multi-document YAML at document boundaries, into parts that are small enough for `kubectl apply`.
 fn parts(text: &str) -> Vec<&str> {
     let mut cuts = vec![0];
     let mut place = 0;
@@ -147,7 +148,7 @@ fn parts(text: &str) -> Vec<&str> {
     parts
 }
 
-/// The sets whose manifests the cluster gets, and what holds these.
+/// Returns the ClusterResourceSets that select the cluster, and their ConfigMaps and Secrets.
 pub(crate) fn read_objects<'v>(objects: &[&'v Value], cluster: &Value) -> Vec<&'v Value> {
     let labels = cluster.pointer("/metadata/labels");
     let is_meant = |set: &&&Value| {
@@ -168,7 +169,7 @@ pub(crate) fn read_objects<'v>(objects: &[&'v Value], cluster: &Value) -> Vec<&'
     .collect()
 }
 
-/// The texts of a cluster's addons.
+/// Returns the YAML text of each of the cluster's addons.
 pub(crate) fn read(objects: &[&Value], cluster: &Value) -> Vec<String> {
     let mut texts: Vec<(String, String)> = Vec::new();
     for holder in read_objects(objects, cluster) {
@@ -200,7 +201,7 @@ pub(crate) fn read(objects: &[&Value], cluster: &Value) -> Vec<String> {
         .collect()
 }
 
-/// A value of `data`: a Secret's is in base64.
+/// Returns a value of `data`, decoding it from base64 for a Secret.
 fn decoded(value: &Value, is_secret: bool) -> Option<String> {
     let text = value.as_str()?;
     if !is_secret {

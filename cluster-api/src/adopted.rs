@@ -1,5 +1,5 @@
-//! Manifests that somebody else wrote, for instance from a template of the MAAS provider: they keep their names, and all that a document does not
-//! speak of. Only what the document changes differs afterwards.
+//! Updates to manifests that this crate did not generate, such as those from the MAAS provider's templates. Objects
+//! keep their names and all fields that a document does not cover.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,20 +11,20 @@ use crate::objects::{kind_of, name_of, text};
 use crate::read::in_use;
 use crate::{Options, described};
 
-/// Where `kubectl` keeps what it applied.
+/// Annotation in which `kubectl` stores the last applied configuration.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
-/// An object that is in use.
+/// An existing object of the cluster.
 pub(crate) struct InUse {
-    /// As it is.
+    /// The object as it exists.
     pub(crate) given: Value,
-    /// What the document that it is read into says of it.
+    /// The object as generated from the imported document.
     pub(crate) said: Value,
-    /// What it is for.
+    /// Key that matches the object to its generated counterpart.
     pub(crate) role: String,
 }
 
-/// What an object is for: templates are known by the pool that refers to them, all others by their names.
+/// Returns an object's matching key: the owning pool for a template, and the name for any other object.
 pub(crate) fn role(object: &Value, all: &[Value]) -> String {
     let name = name_of(object);
     let is_template = kind_of(object).ends_with("Template");
@@ -52,7 +52,8 @@ fn refers(spec: &Value, kind: &str, name: &str) -> bool {
     }
 }
 
-/// The objects of a document as changes of those that somebody else wrote; nothing if there are none.
+/// Applies the document to existing objects that this crate did not generate. Returns `None` if there are no such
+/// objects.
 pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<Vec<Value>> {
     let plain = Options {
         namespace: options.namespace.clone(),
@@ -80,7 +81,7 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<V
 }
 
 impl InUse {
-    /// The same object, changed as the document changes it.
+    /// Returns the existing object with the document's changes merged in.
     fn with(&self, wanted: &Value) -> Value {
         let part = |object: &Value, at: &str| object.pointer(at).cloned().unwrap_or_default();
         let merged = |at: &str| {
@@ -116,7 +117,7 @@ impl InUse {
     }
 }
 
-/// What is there, with the changes from `said` to `wanted`.
+/// Three-way merge: applies the changes from `said` to `wanted` onto `there`.
 fn merge(said: &Value, there: &Value, wanted: &Value) -> Value {
     if said == wanted {
         return there.clone();
@@ -146,7 +147,7 @@ fn merge(said: &Value, there: &Value, wanted: &Value) -> Value {
     }
 }
 
-/// Lists whose items have names, such as arguments.
+/// Merges lists whose items have a `name`, such as command-line arguments.
 fn merge_named(said: &Value, others: &[Value], items: &[Value]) -> Option<Value> {
     let name = |item: &Value| item.get("name").and_then(Value::as_str).map(str::to_owned);
     let by_name = |items: &[Value]| -> Option<Vec<(String, Value)>> {
@@ -168,7 +169,7 @@ fn merge_named(said: &Value, others: &[Value], items: &[Value]) -> Option<Value>
     Some(merged.into_iter().map(|(_, item)| item).collect())
 }
 
-/// Gives references the names that the objects have now.
+/// Rewrites references to use the objects' final names.
 fn refer(value: &mut Value, names: &BTreeMap<(String, String), String>) {
     let Value::Object(fields) = value else { return };
     let text = |name: &str| fields.get(name).and_then(Value::as_str).map(str::to_owned);

@@ -1,4 +1,4 @@
-//! The cluster itself, and its infrastructure.
+//! The Cluster and MaasCluster objects.
 
 use lifecycle_core::spec::ClusterDocument;
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use crate::names::{
 };
 use crate::pools::control_plane_name;
 
-/// The annotation that Kubernetes has for a description.
+/// The standard Kubernetes annotation for a description.
 pub(crate) const DESCRIPTION: &str = "kubernetes.io/description";
 
 pub(crate) fn infrastructure(document: &ClusterDocument, options: &Options) -> Value {

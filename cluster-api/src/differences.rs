@@ -1,4 +1,4 @@
-//! What manifests say and a document has no place for: all in which they differ from those that the document would become.
+//! Warnings for manifest fields that are lost on import, found by comparing the input with regenerated manifests.
 
 use lifecycle_core::{Code, Finding};
 use serde_json::Value;
@@ -7,7 +7,7 @@ use crate::flux::SUBSTITUTE_ANNOTATION;
 use crate::names::{APPROVED_ANNOTATION, POOL_LABEL};
 use crate::objects::called;
 
-/// Fields that only connect objects, or that controllers fill in.
+/// Fields that only link objects, or that controllers fill in.
 const CONNECTIONS: [&str; 8] = [
     "/apiVersion",
     "/kind",
@@ -19,7 +19,7 @@ const CONNECTIONS: [&str; 8] = [
     "/spec/machineTemplate/spec/infrastructureRef",
 ];
 
-/// What Cluster API, kubeadm or the provider take anyway.
+/// Default values of Cluster API, kubeadm and the MAAS provider.
 const DEFAULTS: [(&str, &str); 9] = [
     ("/spec/clusterNetwork/serviceDomain", "cluster.local"),
     ("/spec/clusterNetwork/apiServerPort", "6443"),
@@ -32,7 +32,7 @@ const DEFAULTS: [(&str, &str); 9] = [
     ("/spec/lxdConfig/skipNetworkUpdate", "true"),
 ];
 
-/// Each part of `given` that `ours` lacks or says otherwise.
+/// Reports each field of `given` that is missing or different in `ours`.
 pub(crate) fn unheld(given: &Value, ours: &Value) -> Vec<Finding> {
     let mut places = Vec::new();
     compare(given, Some(ours), "", &mut places);
@@ -50,7 +50,7 @@ pub(crate) fn unheld(given: &Value, ours: &Value) -> Vec<Finding> {
     places.into_iter().map(finding).collect()
 }
 
-/// An object that a document does not speak of at all.
+/// Reports an object that a document cannot express at all.
 pub(crate) fn foreign(object: &Value) -> Finding {
     let message = format!("{} has no place in a document", called(object));
     Finding::new(Code::LeftOut, "", message)
@@ -93,7 +93,7 @@ fn compare(given: &Value, ours: Option<&Value>, path: &str, places: &mut Vec<Str
     }
 }
 
-/// Definitions take an absent field, `false`, 0 and nothing for the same.
+/// Returns whether a value is null, false, 0 or empty, which the CRDs treat like a missing field.
 fn says_nothing(value: &Value) -> bool {
     match value {
         Value::Null => true,
@@ -105,7 +105,7 @@ fn says_nothing(value: &Value) -> bool {
     }
 }
 
-/// Of an object's metadata only labels and annotations are anybody's own, and of these not those of Kubernetes and its controllers.
+/// Returns whether a metadata field is system-managed. Only custom labels and annotations count as user data.
 fn is_metadata_of_others(path: &str, name: &str) -> bool {
     let parent = path.rsplit_once('/').map_or("", |(parent, _)| parent);
     match parent.rsplit('/').next() {
@@ -124,7 +124,7 @@ fn is_connection(name: &str, value: &Value) -> bool {
     is_reference && matches!(name, "configRef" | "infrastructureRef" | "controlPlaneRef")
 }
 
-/// Commands that wait for containerd or take swap away: every node gets such.
+/// Returns whether a command waits for containerd or disables swap. Generated manifests always include such commands.
 fn prepares_kubeadm(command: &str) -> bool {
     let known = ["containerd.sock", "swapoff", "/etc/fstab"];
     known.iter().any(|known| command.contains(known))

@@ -1,6 +1,6 @@
-//! Manifests that are in use: what means the same keeps its name and its spelling, so that no machine is replaced for it.
+//! Reuse of existing manifests, so that cosmetic changes replace no machines.
 //!
-//! Cluster API goes by the text. For another name of a template, or another comment behind an SSH key, it makes new machines.
+//! Cluster API compares objects literally: a new template name or SSH key comment would replace machines.
 
 use std::collections::BTreeSet;
 
@@ -11,14 +11,14 @@ use crate::Options;
 use crate::names::{POOL_LABEL, template_name};
 use crate::objects::{all, find, kind_of, name_of, text};
 
-/// Where pools name their templates.
+/// Paths at which pools refer to their templates.
 const REFERENCES: [&str; 3] = [
     "/spec/machineTemplate/spec/infrastructureRef",
     "/spec/template/spec/infrastructureRef",
     "/spec/template/spec/bootstrap/configRef",
 ];
 
-/// The name and the text of a pool's template that says `spec`.
+/// Returns the name and spec for a pool's template, reusing an equivalent existing template if there is one.
 pub(crate) fn template(
     kind: &str,
     cluster: &str,
@@ -42,7 +42,7 @@ pub(crate) fn template(
     (template_name(cluster, pool, &spec), spec)
 }
 
-/// The templates of a kind that a pool's machines are made from.
+/// Returns the templates of this kind that a pool currently refers to.
 fn used_by<'v>(objects: &[&'v Value], kind: &str, cluster: &str, pool: &str) -> Vec<&'v Value> {
     let label = format!("/metadata/labels/{}", POOL_LABEL.replace('/', "~1"));
     let is_of_pool = |object: &&&Value| match kind_of(object) {
@@ -62,7 +62,7 @@ fn used_by<'v>(objects: &[&'v Value], kind: &str, cluster: &str, pool: &str) -> 
     found.collect()
 }
 
-/// An object with the spelling of the one of its kind and name that is in use.
+/// Rewrites an object's spec to match the text of the existing object wherever both are equivalent.
 pub(crate) fn object(mut object: Value, options: &Options) -> Value {
     let objects = all(&options.earlier);
     let earlier = find(&objects, kind_of(&object), name_of(&object));
@@ -72,7 +72,7 @@ pub(crate) fn object(mut object: Value, options: &Options) -> Value {
     object
 }
 
-/// What is wanted, in the words of what there is wherever both mean the same.
+/// Returns `wanted`, with equivalent lists taken from `earlier`.
 fn spelled_as(wanted: &Value, earlier: &Value) -> Value {
     match (wanted, earlier) {
         (Value::Object(fields), Value::Object(others)) => {
@@ -117,7 +117,7 @@ fn list(name: &str, items: &[Value], others: &[Value]) -> Value {
     }
 }
 
-/// Two elements of such a list with the same one mean the same.
+/// Returns a key by which equivalent list items compare equal.
 fn meaning(list: &str, item: &Value) -> String {
     match list {
         "sshAuthorizedKeys" => ssh_key(item.as_str().unwrap_or_default()),
@@ -129,7 +129,7 @@ fn meaning(list: &str, item: &Value) -> String {
     }
 }
 
-/// Whether a template has all that is wanted and nothing else but what the API server fills in.
+/// Returns whether a template equals `wanted`, apart from defaults that the API server adds.
 fn says_the_same(wanted: &Value, template: &Value) -> bool {
     let says_nothing = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,

@@ -1,7 +1,7 @@
-//! What of a document Cluster API and its MAAS provider cannot carry out.
+//! Checks for document fields that Cluster API and the MAAS provider cannot express.
 //!
-//! It is an error where the cluster would get other machines than those described, or never start. Where something is only left out it is a
-//! warning, which says what is missing then.
+//! A field is an error if the cluster would get the wrong machines or would never start. A field that is only ignored
+//! is a warning that describes the consequence.
 
 use lifecycle_core::spec::{Arch, ClusterDocument, MachineRequirements, is_synchronised};
 use lifecycle_core::{Code, Erase, Finding, ManagedBy, OnNoSpare, Severity, Strategy};
@@ -10,14 +10,14 @@ use crate::image::{is_plain_ubuntu, kubernetes_of_image};
 use crate::kubeadm::is_refused_by_kubelet;
 use crate::{Options, kubeadm};
 
-/// The definitions take no longer value for an argument.
+/// Maximum length of a kubeadm argument value in the CRDs.
 const LONGEST_ARGUMENT: usize = 1024;
 
 fn left_out(path: impl Into<String>, message: impl Into<String>, hint: &str) -> Finding {
     Finding::new(Code::LeftOut, path, message).hint(hint)
 }
 
-/// Everything at once, in the order of the document.
+/// Runs all checks, and returns the findings in document order.
 pub(crate) fn check(document: &ClusterDocument, options: &Options) -> Vec<Finding> {
     // A document that Palette carries out as well is held against the rules that count here.
     let mut own = document.clone();
@@ -33,7 +33,8 @@ pub(crate) fn check(document: &ClusterDocument, options: &Options) -> Vec<Findin
     findings
 }
 
-/// Whether Kubernetes takes it as the name of an object; the document's rules have checked its letters and its length.
+/// Returns whether a name neither starts nor ends with a dash. Document validation has already checked its characters
+/// and length.
 fn begins_and_ends_well(name: &str) -> bool {
     !name.starts_with('-') && !name.ends_with('-')
 }
@@ -98,7 +99,8 @@ fn what_palette_has(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Image and version: with a wrong one the provider takes machines and gives them back without end, or they never become nodes.
+/// Checks the image and Kubernetes version. With wrong values, machines never become nodes, or the provider allocates
+/// and releases them endlessly.
 fn software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let image = document.image.as_deref().unwrap_or_default();
     if image.is_empty() {
@@ -158,7 +160,7 @@ fn network(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     }
 }
 
-/// What both kinds of pools have.
+/// The fields that control-plane and worker pools share.
 struct Pool<'a> {
     path: String,
     name: &'a str,

@@ -1,12 +1,12 @@
-//! Objects with texts that Flux would change.
+//! Protection of manifests against Flux variable substitution.
 
 use serde_json::{Map, Value};
 
-/// The annotation that has Flux take an object as it is.
+/// Annotation that disables Flux variable substitution for an object.
 pub(crate) const SUBSTITUTE_ANNOTATION: &str = "kustomize.toolkit.fluxcd.io/substitute";
 
-/// An object that comes through Flux as it is. With `postBuild` Flux fills in each `${…}`, also in scripts of addons, and empties or refuses those
-/// that it does not know.
+/// Disables Flux substitution for an object that contains `${…}` or `$$`. Otherwise `postBuild` would blank or reject
+/// the variables in addon scripts.
 pub(crate) fn unchanged(mut object: Value) -> Value {
     let text = object.to_string();
     if (text.contains("${") || text.contains("$$"))
@@ -19,7 +19,7 @@ pub(crate) fn unchanged(mut object: Value) -> Value {
     object
 }
 
-/// Whether an object's texts are meant as they are: no `${…}` in them waits for a value.
+/// Returns whether substitution is disabled for the object, so that `${…}` in it is literal text.
 pub(crate) fn is_unchanged(object: &Value) -> bool {
     let annotation = object["metadata"]["annotations"].get(SUBSTITUTE_ANNOTATION);
     annotation.is_some_and(|value| value == "disabled")

@@ -1,8 +1,9 @@
-//! What the name of an image says.
+//! Information derived from MAAS image names.
 
 use lifecycle_core::Version;
 
-/// The Kubernetes version in the name of an image, if it is named as the provider's images are: `custom/u-2204-0-k-1335-0` has 1.33.5.
+/// Extracts the Kubernetes version from an image name that follows the MAAS provider's convention. For example,
+/// `custom/u-2204-0-k-1335-0` gives 1.33.5.
 #[must_use]
 pub fn kubernetes_of_image(image: &str) -> Option<Version> {
     let (_, rest) = image.split_once("-k-")?;
@@ -19,7 +20,7 @@ pub fn kubernetes_of_image(image: &str) -> Option<Version> {
     ))
 }
 
-/// Whether it is one of Ubuntu's own, such as `ubuntu/jammy`: it installs, but has no Kubernetes.
+/// Returns whether this is a stock Ubuntu image, such as `ubuntu/jammy`, which does not include Kubernetes.
 pub(crate) fn is_plain_ubuntu(image: &str) -> bool {
     let series = image.strip_prefix("ubuntu/").unwrap_or_default();
     !series.is_empty() && series.bytes().all(|b| b.is_ascii_lowercase())

@@ -1,4 +1,4 @@
-//! What the machines do when they start: kubeadm's settings.
+//! The kubeadm bootstrap configuration of the nodes.
 
 use std::collections::BTreeMap;
 
@@ -12,17 +12,18 @@ use crate::names::fields;
 
 /// The taint that keeps workloads off a control plane.
 pub(crate) const OWN_TAINT: &str = "node-role.kubernetes.io/control-plane";
-/// The kubelet's argument with the labels that a node gives itself.
+/// The kubelet argument that sets a node's labels at registration.
 pub(crate) const NODE_LABELS: &str = "node-labels";
-/// The controller manager's argument with the size of a node's part of the pods' range.
+/// The controller manager argument that sets the size of each node's pod CIDR block.
 pub(crate) const NODE_MASK: &str = "node-cidr-mask-size";
-/// cloud-init's word for the image's own user, who keeps what the image gives him.
+/// cloud-init's name for the image's default user, which keeps its settings from the image.
 pub(crate) const DEFAULT_USER: &str = "default";
 
-/// A node is to be called as MAAS calls its machine: by this name the provider finds it.
+/// Template for the node name. It must equal the MAAS hostname, which the provider uses to find the node.
 const HOSTNAME: &str = "{{ v1.local_hostname }}";
 
-/// The kubelet refuses to run beside swap. Without containerd kubeadm says what is missing, so nothing waits for it without end.
+/// Commands that run before kubeadm: wait for containerd, and disable swap, which the kubelet rejects. The wait has a
+/// timeout, so that kubeadm can report a missing containerd.
 const BEFORE: [&str; 3] = [
     "timeout 300 sh -c 'until [ -S /var/run/containerd/containerd.sock ]; do sleep 1; done'",
     "swapoff -a",
@@ -100,7 +101,7 @@ fn taint(taint: &Taint) -> Value {
     ])
 }
 
-/// The domain of a label's key.
+/// Returns the DNS prefix of a label key.
 pub(crate) fn domain(key: &str) -> &str {
     key.split_once('/').map_or("", |(domain, _)| domain)
 }
@@ -110,7 +111,8 @@ fn is_within(domain: &str, parent: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
 }
 
-/// Whether the kubelet refuses to start with such a label: most of Kubernetes' own are not for a node to give itself.
+/// Returns whether the kubelet fails to start with this label. Nodes may not assign most Kubernetes-reserved labels to
+/// themselves.
 pub(crate) fn is_refused_by_kubelet(key: &str) -> bool {
     const ALLOWED: [&str; 12] = [
         "kubernetes.io/hostname",

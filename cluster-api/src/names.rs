@@ -1,31 +1,33 @@
-//! How objects are called, and what marks them.
+//! Names, labels and annotations of the generated objects.
 
 use lifecycle_core::canonical_json;
 use serde_json::{Map, Value, json};
 
 use crate::Options;
 
-/// The label of a Cluster by which its addons find it.
+/// Label key on a Cluster. The ClusterResourceSet for the addons selects the cluster by this label.
 pub const CLUSTER_LABEL: &str = "palette-maas/cluster";
-/// The label of machines, and of what makes them, with the name of their pool in the document.
+/// Label key whose value is the pool's name in the document. It is set on Machines, MachineDeployments and the
+/// KubeadmControlPlane.
 pub const POOL_LABEL: &str = "palette-maas/pool";
-/// The annotation of a Cluster with the document's tags.
+/// Annotation key on a Cluster that stores the document's `tags`.
 pub const TAGS_ANNOTATION: &str = "palette-maas/tags";
-/// The annotation of a Cluster that says by what its machines may be replaced, while an approved change is carried out.
+/// Annotation key on a Cluster that records which node replacement was approved, while that change is in progress.
 pub const APPROVED_ANNOTATION: &str = "palette-maas/approved";
 
-/// Cluster API's kinds.
+/// API version of Cluster API's core kinds.
 pub(crate) const CLUSTER: &str = "cluster.x-k8s.io/v1beta2";
 pub(crate) const CONTROL_PLANE: &str = "controlplane.cluster.x-k8s.io/v1beta2";
 pub(crate) const BOOTSTRAP: &str = "bootstrap.cluster.x-k8s.io/v1beta2";
 pub(crate) const ADDONS: &str = "addons.cluster.x-k8s.io/v1beta2";
-/// The MAAS provider's kinds.
+/// API version of the MAAS provider's kinds.
 pub(crate) const INFRASTRUCTURE: &str = "infrastructure.cluster.x-k8s.io/v1beta1";
 
-/// A label's value has no more; names of objects become labels of their machines.
+/// Maximum length of a label value. Object names become labels on their machines, so it also limits names.
 const MOST: usize = 63;
 
-/// The parts of a name, shortened where it would be too long for a label. Parts that are not fit for a name are told apart by their hash.
+/// Joins the parts into an object name. A name that is too long or has invalid characters is shortened and gets a hash
+/// suffix.
 pub(crate) fn name(parts: &[&str]) -> String {
     let whole = parts.join("-");
     let plain: String = whole
@@ -42,15 +44,16 @@ pub(crate) fn name(parts: &[&str]) -> String {
     format!("{}-{hash}", start.trim_end_matches('-'))
 }
 
-/// The name of a template: that of its pool, and a hash of what it says.
+/// Returns a template's name: the cluster and pool names, followed by a hash of its spec.
 pub(crate) fn template_name(cluster: &str, pool: &str, spec: &Value) -> String {
     format!("{}-{}", name(&[cluster, pool]), hash(spec))
 }
 
-/// Eight letters for a value: 64-bit FNV-1a of its canonical JSON, both halves in one.
+/// Returns an eight-character hash: the 64-bit FNV-1a of the canonical JSON, folded to 32 bits.
 ///
-/// Names of templates end with it. Should the same content ever get another name, then an upgrade of this crate would replace every machine of
-/// every cluster: neither this function nor what templates say for a given document may change. `tests/it/template_names.rs` holds both.
+/// Template names end with this hash. If it changed for the same document, upgrading this crate would replace every
+/// machine of every cluster. Neither this function nor the template content may change, which
+/// `tests/it/template_names.rs` checks.
 pub(crate) fn hash(value: &Value) -> String {
     let text = canonical_json(value).unwrap_or_default();
     let hash = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
@@ -59,7 +62,7 @@ pub(crate) fn hash(value: &Value) -> String {
     format!("{:08x}", (hash >> 32) ^ (hash & 0xffff_ffff))
 }
 
-/// An object of this kind.
+/// Builds a Kubernetes object with the given kind, name and spec.
 pub(crate) fn object(
     api_version: &str,
     kind: &str,
@@ -74,13 +77,13 @@ pub(crate) fn object(
     json!({"apiVersion": api_version, "kind": kind, "metadata": metadata, "spec": spec})
 }
 
-/// A reference to an object of the same namespace.
+/// Builds a reference to an object in the same namespace.
 pub(crate) fn reference(api_version: &str, kind: &str, name: &str) -> Value {
     let group = api_version.split('/').next().unwrap_or_default();
     json!({"apiGroup": group, "kind": kind, "name": name})
 }
 
-/// An object without the fields that have nothing to say: the definitions refuse empty ones.
+/// Builds a JSON object that omits missing values and empty objects, which the CRDs reject.
 pub(crate) fn fields<const N: usize>(fields: [(&str, Option<Value>); N]) -> Value {
     let said = fields.into_iter().filter_map(|(name, value)| {
         let value = value?;

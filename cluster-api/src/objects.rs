@@ -1,4 +1,4 @@
-//! Manifests as somebody wrote them or an API server sent them, by kind and name.
+//! Helpers for finding and checking objects in input manifests.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::flux::is_unchanged;
 
-/// The place of a value in an object; its own fields have dots in messages.
+/// Returns the string at a JSON pointer in an object.
 pub(crate) fn text<'v>(object: &'v Value, pointer: &str) -> Option<&'v str> {
     object.pointer(pointer)?.as_str()
 }
@@ -20,13 +20,13 @@ pub(crate) fn kind_of(object: &Value) -> &str {
     text(object, "/kind").unwrap_or_default()
 }
 
-/// The group of an object's kind, without its version.
+/// Returns an object's API group, without the version.
 fn group_of(object: &Value) -> &str {
     let version = text(object, "/apiVersion").unwrap_or_default();
     version.split_once('/').map_or("", |(group, _)| group)
 }
 
-/// All objects, also those in a `List` as `kubectl get -o yaml` writes it.
+/// Returns all objects, flattening any `List` such as `kubectl get -o yaml` prints.
 pub(crate) fn all(objects: &[Value]) -> Vec<&Value> {
     let each = objects.iter().flat_map(|object| {
         match object.pointer("/items").and_then(Value::as_array) {
@@ -37,13 +37,13 @@ pub(crate) fn all(objects: &[Value]) -> Vec<&Value> {
     each.filter(|object| !object.is_null()).collect()
 }
 
-/// The objects of one kind and one name.
+/// Finds an object by kind and name.
 pub(crate) fn find<'v>(objects: &[&'v Value], kind: &str, name: &str) -> Option<&'v Value> {
     let mut objects = objects.iter().copied();
     objects.find(|object| kind_of(object) == kind && name_of(object) == name)
 }
 
-/// Kinds in a version whose fields have other places; those of `v1beta1` are known.
+/// Reports Cluster API objects with an unsupported API version. Convert `v1beta1` objects before calling this.
 pub(crate) fn outdated(objects: &[&Value]) -> Vec<Finding> {
     let is_old = |object: &&&Value| {
         let group = group_of(object);
@@ -65,12 +65,12 @@ pub(crate) fn outdated(objects: &[&Value]) -> Vec<Finding> {
         .collect()
 }
 
-/// `KubeadmControlPlane edge-control-plane`.
+/// Returns an object's kind and name for messages, such as `KubeadmControlPlane edge-control-plane`.
 pub(crate) fn called(object: &Value) -> String {
     format!("{} {}", kind_of(object), name_of(object))
 }
 
-/// Variables of a template that nobody has filled in, where a document reads them.
+/// Reports unsubstituted template variables, except in scripts and data.
 pub(crate) fn variables(objects: &[&Value]) -> Option<Finding> {
     let mut names = BTreeSet::new();
     for object in objects.iter().filter(|object| !is_unchanged(object)) {
@@ -110,7 +110,7 @@ fn collect(value: &Value, names: &mut BTreeSet<String>) {
     }
 }
 
-/// The names in `${NAME}` and `${NAME:=default}`.
+/// Returns the variable names in `${NAME}` and `${NAME:=default}` expressions.
 fn in_text(text: &str) -> impl Iterator<Item = String> {
     let starts = text.split("${").skip(1);
     let names = starts.filter_map(|rest| rest.split_once('}').map(|(name, _)| name.trim()));

@@ -1,14 +1,15 @@
-//! Fields that Cluster API only calls otherwise. One row here writes such a field, reads it back, and names it where two manifests differ.
+//! Fields that map one-to-one to Cluster API fields. Each row is used to write the field, read it back and name it in
+//! diffs.
 
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::pools::VIRTUAL;
 
-/// A field of a part of a document, and its place in an object, with slashes if it lies deeper.
+/// A document field and its slash-separated path in a Kubernetes object.
 type Row = (&'static str, &'static str);
 
-/// Of `machines` of a pool, below `spec.template.spec` of the MaasMachineTemplate.
+/// Fields of a pool's `machines`, with paths relative to `spec.template.spec` of the MaasMachineTemplate.
 pub(crate) const OF_MACHINES: &[Row] = &[
     ("resource_pool", "resourcePool"),
     ("min_cpu", "minCPU"),
@@ -16,16 +17,16 @@ pub(crate) const OF_MACHINES: &[Row] = &[
     ("tags", "tags"),
 ];
 
-/// Of a pool itself, in the same place.
+/// Fields of a pool, with paths relative to `spec.template.spec` of the MaasMachineTemplate.
 pub(crate) const OF_POOLS: &[Row] = &[("in_memory", "deployInMemory")];
 
-/// Of a worker pool, anywhere in its MachineDeployments.
+/// Fields of a worker pool, with paths from the root of its MachineDeployments.
 pub(crate) const OF_WORKERS: &[Row] = &[(
     "node_repave_interval_s",
     "spec/template/spec/minReadySeconds",
 )];
 
-/// Gives an object what a part of a document says. A document leaves defaults out, and so does the object.
+/// Copies fields from a document section to an object. Defaults are omitted in both.
 pub(crate) fn write(part: &impl Serialize, rows: &[Row], object: &mut Value) {
     let part = json!(part);
     for (field, place) in rows {
@@ -36,7 +37,7 @@ pub(crate) fn write(part: &impl Serialize, rows: &[Row], object: &mut Value) {
     }
 }
 
-/// Gives a part of a document what an object says.
+/// Copies fields from an object to a document section.
 pub(crate) fn read(object: &Value, rows: &[Row], part: &mut Value) {
     for (field, place) in rows {
         let value = object.pointer(&format!("/{place}"));
@@ -46,7 +47,11 @@ pub(crate) fn read(object: &Value, rows: &[Row], part: &mut Value) {
     }
 }
 
-/// What a document calls the field of a pool that stands at this place or above it: of a MachineDeployment, or of the machine in a template.
+/// Returns the name of the pool field in a document that corresponds to a manifest path, such as `min_cpu` for
+/// `minCPU`.
+///
+/// `place` is relative to a MachineDeployment, or to the machine spec in a MaasMachineTemplate. A path to a nested
+/// value returns the enclosing field.
 #[must_use]
 pub fn name_in_document(place: &str) -> Option<&'static str> {
     let rows = OF_MACHINES.iter().chain(OF_POOLS).chain(OF_WORKERS);

@@ -1,4 +1,4 @@
-//! The pools: their machines, how these are replaced, and when one counts as lost.
+//! Manifests for pools: machine templates, rolling update settings and health checks.
 
 use std::collections::BTreeMap;
 
@@ -17,17 +17,19 @@ use crate::objects::{all, find};
 use crate::zones::zone_sizes;
 use crate::{Options, earlier, passed_on};
 
-/// The autoscaler's annotations.
+/// Cluster autoscaler annotations for the minimum and maximum size.
 pub(crate) const MIN_SIZE: &str = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size";
 pub(crate) const MAX_SIZE: &str = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size";
 
-/// A server needs long to start, and its disks are lost when it is replaced: it has an hour to come, and to come back.
+/// Health check timeout for node startup and recovery: one hour. Bare metal boots slowly, and replacing a machine loses
+/// the data on its disks.
 const HEALTH_S: u32 = 3600;
 
-/// What a template says of machines that the provider makes on VM hosts.
+/// Key of the virtual machine settings in a MaasMachineTemplate.
 pub(crate) const VIRTUAL: &str = "lxd";
 
-/// What the control plane is called in names of objects. They do not depend on the name of its pool: a cluster cannot change to another one.
+/// Name of the control plane in object names. It does not depend on the pool's name, because a cluster cannot switch to
+/// a different control plane object.
 pub(crate) const CONTROL_PLANE_POOL: &str = "control-plane";
 
 pub(crate) fn control_plane_name(cluster: &str) -> String {
@@ -169,8 +171,7 @@ pub(crate) fn workers(
     objects.chain(health).collect()
 }
 
-/// What the autoscaler has to know of a node before there is one: a pool or zone may begin with none. By labels and taints it finds the pods that could
-/// go there.
+/// Returns the capacity annotations that let the autoscaler scale a pool or zone up from zero nodes.
 fn capacity(pool: &WorkerPoolDocument) -> Map<String, Value> {
     let WorkerPoolDocument {
         machines,
@@ -242,7 +243,7 @@ fn version(document: &ClusterDocument) -> Option<Value> {
     Some(json!(format!("v{version}")))
 }
 
-/// The labels of a pool's machines: its name, and what Cluster API keeps equal on their nodes.
+/// Returns the Machine labels: the pool's name, and the labels that Cluster API syncs to nodes.
 fn labels(pool: &str, of_nodes: &BTreeMap<String, String>) -> Map<String, Value> {
     let synchronised = of_nodes.iter().filter(|(key, _)| is_synchronised(key));
     let synchronised = synchronised.map(|(key, value)| (key.clone(), json!(value)));
@@ -251,7 +252,8 @@ fn labels(pool: &str, of_nodes: &BTreeMap<String, String>) -> Map<String, Value>
         .collect()
 }
 
-/// How long a node that goes may be drained; absent: without end. Volumes of pods that stayed would hold it as long.
+/// Returns the drain and volume detach timeouts, or `None` to wait indefinitely. Both are set, because volumes of
+/// unevicted pods would also block the deletion.
 fn deletion(then: OnDrainDeadline, deadline_s: u32) -> Option<Value> {
     // Cluster API takes 0 for "without end".
     let seconds = deadline_s.max(1);
@@ -280,7 +282,7 @@ fn rollout(pool: &WorkerPoolDocument) -> Value {
     rolling(&json!({"maxSurge": surge, "maxUnavailable": unavailable}))
 }
 
-/// A number, or a percentage as text.
+/// Converts a count to a JSON number, or a percentage to a string.
 fn share(pct: Pct) -> Value {
     match pct {
         Pct::Count(nodes) => json!(nodes),
@@ -288,7 +290,8 @@ fn share(pct: Pct) -> Value {
     }
 }
 
-/// Which machines count as lost. Where none is ever replaced nobody has to look, but a check that there is already stays, and does nothing.
+/// Returns the pool's MachineHealthCheck. If `max_unhealthy` is 0, none is created, but an existing check is kept and
+/// has no effect.
 fn health_check(
     document: &ClusterDocument,
     pool: &str,

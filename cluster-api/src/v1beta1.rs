@@ -1,12 +1,12 @@
-//! Manifests in `v1beta1`, as most people have kept them, with their fields at the places of `v1beta2`.
+//! Conversion of `v1beta1` manifests to `v1beta2`.
 //!
-//! What `v1beta2` has no place for is left where it was: whoever reads the manifests is told of it.
+//! Fields that have no `v1beta2` equivalent stay in place, so that the import reports them.
 
 use serde_json::{Map, Value, json};
 
 use crate::objects::{kind_of, text};
 
-/// Fields of kubeadm whose arguments were a map and are a list now.
+/// kubeadm argument fields that are maps in `v1beta1` and lists in `v1beta2`.
 const ARGUMENTS: [&str; 6] = [
     "/clusterConfiguration/apiServer/extraArgs",
     "/clusterConfiguration/controllerManager/extraArgs",
@@ -16,7 +16,7 @@ const ARGUMENTS: [&str; 6] = [
     "/joinConfiguration/nodeRegistration/kubeletExtraArgs",
 ];
 
-/// The object as `v1beta2` has it; any other as it is.
+/// Converts a `v1beta1` Cluster API object to `v1beta2`, and returns any other object unchanged.
 pub(crate) fn current(object: &Value) -> Value {
     let mut object = object.clone();
     let version = text(&object, "/apiVersion").unwrap_or_default();
@@ -38,7 +38,7 @@ pub(crate) fn current(object: &Value) -> Value {
     object
 }
 
-/// References name a group without a version, a kind and a name, and nothing else.
+/// Reduces object references to an API group, kind and name.
 fn references(value: &mut Value) {
     match value {
         Value::Object(fields) => {
@@ -118,7 +118,7 @@ fn kubeadm(settings: Option<&mut Value>) {
     }
 }
 
-/// Puts a field at another place, if it is there.
+/// Moves a field to another path, if it is present.
 fn shift(object: &mut Value, from: &str, to: &str) {
     let Some((group, name)) = from.rsplit_once('/') else {
         return;
@@ -137,7 +137,8 @@ fn shift(object: &mut Value, from: &str, to: &str) {
     *place = value;
 }
 
-/// The same for a length of time, which was text such as `10m0s`. One that cannot be read stays where it is.
+/// Moves a duration field, and converts a value such as `10m0s` to seconds. A value that cannot be parsed stays in
+/// place.
 fn shift_seconds(object: &mut Value, from: &str, to: &str) {
     if let Some(seconds) = text(object, from).and_then(seconds) {
         shift(object, from, to);
@@ -147,7 +148,7 @@ fn shift_seconds(object: &mut Value, from: &str, to: &str) {
     }
 }
 
-/// `1h30m` in seconds.
+/// Parses a duration such as `1h30m` into seconds.
 fn seconds(length: &str) -> Option<u64> {
     let (mut seconds, mut number) = (0, String::new());
     for letter in length.chars() {

@@ -1,6 +1,6 @@
-//! Values as YAML that every parser reads alike, by the rules of YAML 1.1 (`kubectl`, PyYAML) and 1.2.
+//! YAML output that parses identically under YAML 1.1 (`kubectl`, PyYAML) and YAML 1.2.
 //!
-//! serde goes through the value and calls the layout for each part of it, so fields keep their order.
+//! It is implemented as a `serde_json` formatter, so fields keep their order.
 
 use std::fmt::Write as _;
 use std::io::{Result, Write};
@@ -10,7 +10,7 @@ use serde::ser::Error as _;
 use serde_json::Value;
 use serde_json::ser::{CharEscape, CompactFormatter, Formatter, Serializer};
 
-/// Several objects as one text, with `---` between them.
+/// Serializes objects to multi-document YAML, separated by `---`.
 #[must_use]
 pub fn to_yaml(objects: &[Value]) -> String {
     // A JSON value has nothing that could not be written.
@@ -18,16 +18,20 @@ pub fn to_yaml(objects: &[Value]) -> String {
     texts.collect::<Vec<_>>().join("---\n")
 }
 
-/// One value as YAML text, with its fields in the order in which it has them. Each text in it reads back as it is, whichever reader takes it.
+/// Serializes a value to YAML, preserving field order. Strings are quoted wherever a YAML 1.1 or 1.2 parser could
+/// misread them.
 ///
 /// ```
+/// # mod palette_maas { pub use ::cluster_api; pub use lifecycle_core as lifecycle; }
+/// use palette_maas::cluster_api::yaml_of;
+///
 /// let labels = serde_json::json!({"release": "1.30", "tier": "edge"});
-/// assert_eq!(cluster_api::yaml_of(&labels)?, "release: \"1.30\"\ntier: edge\n");
+/// assert_eq!(yaml_of(&labels)?, "release: \"1.30\"\ntier: edge\n");
 /// # Ok::<(), serde_json::Error>(())
 /// ```
 ///
 /// # Errors
-/// For what JSON cannot hold either, such as a map whose keys are no texts.
+/// Fails if the value cannot be represented in JSON, such as a map whose keys are not strings.
 pub fn yaml_of(value: &impl Serialize) -> serde_json::Result<String> {
     let mut text = Vec::new();
     value.serialize(&mut Serializer::with_formatter(
@@ -37,7 +41,7 @@ pub fn yaml_of(value: &impl Serialize) -> serde_json::Result<String> {
     String::from_utf8(text).map_err(serde_json::Error::custom)
 }
 
-/// What stands before the next value on its line.
+/// The token that precedes the next value on its line.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Before {
     #[default]
@@ -46,9 +50,9 @@ enum Before {
     Name,
 }
 
-/// A list or group that has begun and not yet ended.
+/// A sequence or mapping that is still being written.
 struct Open {
-    /// Where its entries begin.
+    /// Column at which its entries start.
     column: usize,
     is_empty: bool,
 }
@@ -58,7 +62,7 @@ struct Layout {
     open: Vec<Open>,
     before: Before,
     is_name: bool,
-    /// The text that is being put together, from its first quote to its last.
+    /// The string that is currently being collected.
     text: Option<String>,
 }
 
@@ -86,7 +90,7 @@ impl Layout {
         }
     }
 
-    /// Goes to where the next entry of a list or group begins.
+    /// Writes the indentation for the next entry of a sequence or mapping.
     fn entry<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
         let column = self.column();
         let is_first = self
@@ -101,13 +105,13 @@ impl Layout {
         write!(to, "{:column$}", "")
     }
 
-    /// Writes a value that has one line, or begins with one.
+    /// Writes a scalar and ends the line.
     fn value<W: ?Sized + Write>(&mut self, to: &mut W, value: &str) -> Result<()> {
         let space = if self.before == Before::Name { " " } else { "" };
         writeln!(to, "{space}{value}")
     }
 
-    /// Writes a number, or takes it into the name that it is.
+    /// Writes a number, or appends it to the current key.
     fn number<W: ?Sized + Write>(&mut self, to: &mut W, digits: &[u8]) -> Result<()> {
         let digits = String::from_utf8_lossy(digits);
         match &mut self.text {
@@ -219,10 +223,10 @@ impl Formatter for Layout {
     }
 }
 
-/// Readers look no further than 1024 letters for the colon behind a name.
+/// Maximum length of an implicit key. YAML parsers look at most 1024 characters ahead for the colon.
 const LONGEST_NAME: usize = 1000;
 
-/// A number as readers of YAML 1.1 take it for one: with a point and a sign where it has an exponent.
+/// Formats a number for YAML 1.1, which requires a decimal point and a signed exponent in scientific notation.
 fn number(digits: &str) -> String {
     let Some((value, exponent)) = digits.split_once('e') else {
         return digits.to_owned();
@@ -240,7 +244,7 @@ fn number(digits: &str) -> String {
     format!("{value}{point}e{sign}{exponent}")
 }
 
-/// Several lines as they are, with `|`; without the end of the last one.
+/// Formats a multi-line string as a literal block (`|`), without the final line break.
 fn block(text: &str, column: usize) -> String {
     let body = text.trim_end_matches('\n');
     let mut block = String::from(match text.len() - body.len() {
@@ -258,7 +262,8 @@ fn block(text: &str, column: usize) -> String {
     block
 }
 
-/// Whether a text can stand as it is below a `|`: several lines, the first of which begins with a letter, and nothing that parsers change.
+/// Returns whether a string can be a literal block: it has several lines, no leading whitespace and no special
+/// characters.
 fn is_block(text: &str) -> bool {
     let is_plain = |c: char| c == '\n' || c == '\t' || !is_special(c);
     text.trim_end_matches('\n').contains('\n')
@@ -266,7 +271,7 @@ fn is_block(text: &str) -> bool {
         && text.chars().all(is_plain)
 }
 
-/// What only quotes can hold: control characters, and what some parsers take for the end of a line or for no text.
+/// Returns whether a character must be escaped: control characters, Unicode line separators and noncharacters.
 fn is_special(c: char) -> bool {
     c.is_control()
         || matches!(
@@ -275,7 +280,7 @@ fn is_special(c: char) -> bool {
         )
 }
 
-/// Text on one line, in quotes unless every parser reads it as this text.
+/// Formats a string on one line, with quotes unless every parser reads it as a string without them.
 fn scalar(text: &str) -> String {
     if is_bare(text) {
         return text.to_owned();
@@ -295,7 +300,7 @@ fn scalar(text: &str) -> String {
     quoted + "\""
 }
 
-/// Words, paths and addresses that no parser takes for a sign, a number or a time.
+/// Returns whether a string is safe without quotes: no parser reads it as syntax, a number, a boolean or a timestamp.
 fn is_bare(text: &str) -> bool {
     const WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
     let may_stand = |c: char| c.is_alphanumeric() || " .-_/:@+=%()".contains(c);

@@ -1,10 +1,10 @@
-//! A pool over several zones.
+//! Distribution of a pool's nodes across zones.
 
-/// How many of a pool's nodes each of its zones gets, in the order of the zones.
+/// Splits `size` nodes evenly across `zones`, and returns the node count of each zone in the same order.
 ///
-/// A MachineDeployment has one zone, so a pool has one MachineDeployment for each. The nodes are spread evenly; those that are left over go to the
-/// zones that come first by name. So the order in a document makes no difference, and one node more or less changes one zone only: no machine
-/// moves from one zone to another.
+/// A MachineDeployment has a single zone, so a pool needs one MachineDeployment per zone. Any remainder goes to the
+/// zones that come first alphabetically. As a result, reordering the zones changes nothing, and scaling by one node
+/// affects only one zone.
 #[must_use]
 pub fn zone_sizes(size: u32, zones: &[String]) -> Vec<u32> {
     let count = u32::try_from(zones.len()).unwrap_or(u32::MAX).max(1);

@@ -1,4 +1,4 @@
-//! The engine as text: JSON in, canonical JSON out, the same bytes in every language; and of what cannot be read, a refusal that says where.
+//! JSON entry points of the engine. They return canonical JSON, so the output is identical in every language binding.
 use json_reading::place;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -12,7 +12,7 @@ use crate::{
     canonical_json,
 };
 
-/// Fields that a later stage of the specification brings.
+/// Field names that are reserved for future features and reported as unsupported.
 const LATER: [&str; 14] = [
     "delete_hint",
     "ip_address",
@@ -30,10 +30,11 @@ const LATER: [&str; 14] = [
     "worst_single_failure",
 ];
 
-/// Reads JSON text as a value of this crate.
+/// Deserializes an engine type from JSON, with errors that locate the invalid field.
 ///
 /// ```
-/// use lifecycle_core::{Code, Desired, read_json};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{Code, Desired, read_json};
 ///
 /// let text = r#"{"clusters": [{"id": "prod", "requested_ms": 0, "control_plan": null}]}"#;
 /// let refusal = read_json::<Desired>(text).unwrap_err();
@@ -44,9 +45,13 @@ const LATER: [&str; 14] = [
 /// ```
 ///
 /// # Errors
-/// [`Code::UnknownField`] for a field that there is not, with the nearest that there is; [`Code::Unsupported`] for one of a later stage;
-/// [`Code::Required`], [`Code::Type`] and [`Code::Invalid`] for what is missing or does not fit; [`Code::DuplicateField`];
-/// [`Code::Syntax`] for text that is no JSON. The argument `path` is a JSON pointer to the place.
+/// The `path` argument of the error is a JSON pointer to the invalid value. The code is one of:
+///
+/// - [`Code::UnknownField`] for an unknown field, with the closest known name as a hint.
+/// - [`Code::Unsupported`] for a field that is reserved for a future feature.
+/// - [`Code::Required`], [`Code::Type`] or [`Code::Invalid`] for a missing field, wrong type or invalid value.
+/// - [`Code::DuplicateField`] for a repeated field.
+/// - [`Code::Syntax`] for text that is not JSON. This error has no `path`.
 pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Refusal> {
     serde_json::from_str(text).map_err(|error| {
         let Ok(value) = serde_json::from_str::<Value>(text) else {
@@ -58,9 +63,10 @@ pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Refusal> {
     })
 }
 
-/// Why this value is none of this type, if it is for a field that there is not or not yet: [`Code::UnknownField`], [`Code::Unsupported`].
+/// Checks whether `value` fails to deserialize as `T` because of an unknown or unsupported field.
 ///
-/// For hosts that read values themselves, with errors of their own for all else.
+/// Returns a [`Code::UnknownField`] or [`Code::Unsupported`] error in that case, and `None` otherwise. Use it if you
+/// deserialize values yourself and report other errors in your own way.
 #[must_use]
 pub fn unknown_field<T: DeserializeOwned>(value: &Value) -> Option<Refusal> {
     let text = value.to_string();
@@ -69,7 +75,7 @@ pub fn unknown_field<T: DeserializeOwned>(value: &Value) -> Option<Refusal> {
     unknown(&path, &message)
 }
 
-/// The place at which the text does not fit, and serde's sentence about it.
+/// Returns the JSON pointer of a deserialization error, and serde's message.
 fn misfit(text: &str, value: &Value, error: &serde_json::Error) -> (String, String) {
     let path = place::of(text.as_bytes(), error).pointer();
     // A request is read by way of a buffer that forgets the place: its parts are looked at by themselves.
@@ -106,7 +112,7 @@ fn refusal(path: String, message: &str) -> Refusal {
     refusal.hint(hint).arg("path", path)
 }
 
-/// E_UNKNOWN_FIELD or E_UNSUPPORTED, if serde's sentence is about a name that it does not know.
+/// Converts serde's "unknown field" message to `E_UNKNOWN_FIELD` or `E_UNSUPPORTED`.
 fn unknown(path: &str, message: &str) -> Option<Refusal> {
     let (_, rest) = message.split_once("unknown field `")?;
     // From the end: the name itself may hold anything.
@@ -140,27 +146,30 @@ fn written<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal> {
     canonical_json(value).map_err(|error| Refusal::new(Code::Invalid, error.to_string()))
 }
 
-/// [`validate`](crate::validate) on JSON text: [`Desired`] in, a list of [`Finding`](crate::Finding) out.
+/// JSON version of [`validate`](crate::validate): takes a [`Desired`] and returns a list of
+/// [`Finding`](crate::Finding).
 ///
 /// # Errors
-/// Those of [`read_json`].
+/// Fails like [`read_json`] if the input is invalid.
 pub fn validate_json(desired: &str) -> Result<String, Refusal> {
     written(&crate::validate(&read_json::<Desired>(desired)?))
 }
 
-/// [`admit`](crate::admit) on JSON text: [`Request`] and [`World`] in, [`Admission`](crate::Admission) out.
+/// JSON version of [`admit`](crate::admit): takes a [`Request`] and a [`World`], and returns an
+/// [`Admission`](crate::Admission).
 ///
 /// # Errors
-/// Those of [`read_json`], and the request's refusal.
+/// Fails like [`read_json`] if the input is invalid, and like `admit` if the request is rejected.
 pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
     let request: Request = read_json(request)?;
     written(&crate::admit(&request, &read_json(world)?)?)
 }
 
-/// [`decide`](crate::decide) on JSON text: [`World`] in, [`Decision`](crate::Decision) out.
+/// JSON version of [`decide`](crate::decide): takes a [`World`] and returns a [`Decision`](crate::Decision).
 ///
 /// ```
-/// use lifecycle_core::{Code, decide_json};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{Code, decide_json};
 ///
 /// let decision = decide_json(r#"{"now_ms": 1770000000000}"#)?;
 /// assert!(decision.starts_with(r#"{"actions":[]"#));
@@ -168,19 +177,21 @@ pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
 /// let refusal = decide_json(r#"{"now_ms": 1, "desired": {"partition": 3}}"#).unwrap_err();
 /// assert_eq!(refusal.code, Code::Unsupported);
 /// assert_eq!(refusal.args["field"], "partition");
-/// # Ok::<(), lifecycle_core::Refusal>(())
+/// # Ok::<(), palette_maas::lifecycle::Refusal>(())
 /// ```
 ///
 /// # Errors
-/// Those of [`read_json`].
+/// Fails like [`read_json`] if the input is invalid.
 pub fn decide_json(world: &str) -> Result<String, Refusal> {
     written(&crate::decide(&read_json::<World>(world)?))
 }
 
-/// [`preview`](crate::preview()) on JSON text: [`World`], [`Request`] and [`PreviewOptions`] in, [`Plan`](crate::Plan) out.
+/// JSON version of [`preview`](crate::preview()): takes a [`World`], a [`Request`] and [`PreviewOptions`], and returns
+/// a [`Plan`](crate::Plan).
 ///
 /// # Errors
-/// Those of [`read_json`]. A request that would be refused is a blocker of the plan.
+/// Fails like [`read_json`] if the input is invalid. A rejected request is not an error: it appears in the plan's
+/// `blockers`.
 pub fn preview_json(
     world: &str,
     request: Option<&str>,
@@ -193,10 +204,11 @@ pub fn preview_json(
     written(&crate::preview(&world, request.as_ref(), &options))
 }
 
-/// [`plan_network`](crate::plan_network) on JSON text: [`NetworkInput`] in, [`NetworkPlan`](crate::NetworkPlan) out.
+/// JSON version of [`plan_network`](crate::plan_network): takes a [`NetworkInput`] and returns a
+/// [`NetworkPlan`](crate::NetworkPlan).
 ///
 /// # Errors
-/// Those of [`read_json`].
+/// Fails like [`read_json`] if the input is invalid.
 pub fn plan_network_json(input: &str) -> Result<String, Refusal> {
     written(&crate::plan_network(&read_json::<NetworkInput>(input)?))
 }

@@ -1,30 +1,39 @@
-//! Pure lifecycle engine for bare-metal Kubernetes clusters.
+//! Lifecycle engine for bare-metal Kubernetes clusters: decides which machines to allocate, deploy, drain and release.
 //!
-//! One value goes in, one value comes out: [`decide`] reads a [`World`] (what is wanted, what was observed, what is remembered) and
-//! answers with a [`Decision`] (what to do now, why, and when to ask again); [`preview`] runs the same function ahead of time and answers
-//! with a [`Plan`]. No I/O, no clock, no randomness, no float: the same input gives the same bytes.
+//! The engine performs no I/O and uses no clock, randomness or floating point, so the same input always gives the same
+//! output. Its input is a [`World`]: the desired state, the observed state, and the engine's memory from the previous
+//! call. The *caller* (the driver, or your own code) observes MAAS and Kubernetes, and executes the actions that the
+//! engine returns.
+//!
+//! | Function | Purpose |
+//! |---|---|
+//! | [`validate`] | Checks a desired state without any observation. |
+//! | [`admit`] | Accepts or rejects a [`Request`], and returns the new desired state. |
+//! | [`decide`] | Returns a [`Decision`]: the actions to execute now, the reasons, and when to call again. |
+//! | [`preview()`] | Simulates a request to its end, and returns a [`Plan`]. |
 //!
 //! ```
-//! use lifecycle_core::*;
+//! # mod palette_maas { pub use lifecycle_core as lifecycle; }
+//! use palette_maas::lifecycle::*;
 //!
-//! // What was seen: five free machines.
+//! // Observed state: five Ready machines.
 //! let mut world = World::new(1_770_000_000_000);
 //! for k in 1..=5 {
 //!     let machine = Machine::ready(format!("m{k}"), "z1", 16, 65_536, 500);
 //!     world.observed.machines.push(machine);
 //! }
-//! // What somebody asks for.
+//! // Request a cluster with three control-plane nodes and two workers.
 //! let cluster = ClusterSpec::new("prod")
 //!     .control_plane(PoolSpec::control_plane("cp", 3))
 //!     .worker(PoolSpec::worker("w", 2));
 //! let request = Request::create(cluster);
 //!
-//! // What would happen, step by step, and how long it would take.
+//! // Preview the steps and the estimated duration.
 //! let plan = preview(&world, Some(&request), &PreviewOptions::default());
 //! println!("{plan}");
 //! assert!(plan.feasible && plan.duration_p50_s < 2 * 3600);
 //!
-//! // Accepted: what to do first, and why. The host carries the actions out under their guards, observes, and asks again.
+//! // Accept the request and get the first actions. A real caller executes them, observes, and calls `decide` again.
 //! world.desired = admit(&request, &world)?.desired;
 //! let decision = decide(&world);
 //! println!("{decision}");
@@ -33,9 +42,10 @@
 //! # Ok::<(), Refusal>(())
 //! ```
 //!
-//! * [`model`] holds every type, one file per noun;
-//! * [`planner`] holds the rules, named in comments and explanations as in `docs/engine.md` (`CP-12`, `W-e`, `3.5.2b`), and those of Cluster API;
-//! * [`preview()`] simulates either planner.
+//! - [`model`] contains the input and output types.
+//! - [`spec`] contains the documents: `cluster.yaml`, `pools.yaml` and `gateway.yaml`.
+//! - [`planner`] contains the engine's rules and a model of Cluster API's rules. `docs/engine.md` explains each rule by
+//!   its ID, such as `CP-12`, `W-e` or `3.5.2b`.
 #![no_std]
 #![forbid(unsafe_code)]
 
@@ -63,7 +73,7 @@ pub use planner::{decide, decide_by, guard_holds};
 pub use preview::{Effect, Pace, Simulation, preview};
 pub use validate::validate;
 
-/// The engine's functions under the path that they had first.
+/// Aliases of the [`planner`] functions, kept for backward compatibility.
 pub mod engine {
     pub use crate::planner::{decide, decide_by, guard_holds};
 }

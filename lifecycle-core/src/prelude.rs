@@ -1,4 +1,4 @@
-//! What `std`'s prelude would give: every module of this `no_std` crate starts from it.
+//! Common imports and helpers that replace the `std` prelude in this `no_std` crate.
 #[allow(unused_imports)]
 pub(crate) use alloc::{
     borrow::ToOwned,
@@ -11,17 +11,17 @@ pub(crate) use alloc::{
 };
 pub(crate) use call_definitions::plain;
 
-/// A number as answers have it: one that does not fit is as good as endless.
+/// Converts a number to `u32`, returning `u32::MAX` if it is out of range.
 pub(crate) fn to_u32(n: impl TryInto<u32>) -> u32 {
     n.try_into().unwrap_or(u32::MAX)
 }
 
-/// A wanted number as one of things in a list.
+/// Converts a count to `usize`, saturating on overflow.
 pub(crate) fn to_usize(n: u32) -> usize {
     usize::try_from(n).unwrap_or(usize::MAX)
 }
 
-/// `facts! {"need": 1, "zone": "z1"}`.
+/// Builds an `Args` map, as in `facts! {"need": 1, "zone": "z1"}`.
 macro_rules! facts {
     ($($k:literal : $v:expr),* $(,)?) => {{
         #[allow(unused_mut)]

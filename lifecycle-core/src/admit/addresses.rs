@@ -1,4 +1,4 @@
-//! Addresses: what is in use by what was observed, and what a request finds short.
+//! Admission checks for IP addresses and ranges.
 
 use super::{Judge, is_below, warnings_or_refusal};
 use crate::fleet::capacity::free_ips;
@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::{Desired, Finding, PoolRole, PoolSpec, Refusal};
 
 impl Judge<'_> {
-    /// Refuses overlapping ranges and short subnets under `path`, and gives the warnings there.
+    /// Rejects overlapping ranges and exhausted subnets under `path`, and returns the warnings for that path.
     pub(super) fn addresses(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
         let subnets = &self.w.observed.subnets;
         let held = self.held(desired);
@@ -18,7 +18,7 @@ impl Judge<'_> {
         warnings_or_refusal(findings)
     }
 
-    /// Addresses that nodes and endpoints hold already; free addresses no longer count them.
+    /// Counts the IP addresses that nodes and endpoints already use. A subnet's `free_ips` excludes them.
     fn in_use(&self) -> InUse {
         let mut in_use = InUse::new();
         for cluster in &self.fleet.clusters {
@@ -39,7 +39,7 @@ impl Judge<'_> {
         in_use
     }
 
-    /// Whether one more node of this pool finds an address; where addresses are not counted it does.
+    /// Returns whether the pool's subnet has an address for one more node. Always true if the subnet is not observed.
     pub(super) fn has_free_address(&self, cluster: &Cluster<'_>, pool: &PoolSpec) -> bool {
         free_ips(self.fleet, cluster.subnet(pool)).is_none_or(|free| free > 0)
     }

@@ -1,11 +1,11 @@
-//! Approve a change that replaces nodes, or revert it.
+//! Admission of requests to approve or revert a repave.
 
 use super::{Answer, Judge, refuse};
 use crate::prelude::*;
 use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave};
 
 impl Judge<'_> {
-    /// A change waits for approval: something differs from what was approved, or there is nothing approved to go back to.
+    /// Returns the cluster's spec if a repave awaits approval: a pool differs from its approved revision, or has none.
     fn pending(&self, id: &str) -> Result<&ClusterSpec, Refusal> {
         let spec = self.standing(id)?;
         let waits = |p: &PoolSpec| match spec.repave {

@@ -1,4 +1,4 @@
-//! Are there machines: free ones that fit, each counted once.
+//! Capacity check: whether enough free machines match each pool, counting each machine once.
 
 use core::fmt;
 
@@ -10,49 +10,52 @@ use crate::{
     ClusterSpec, Constraint, Id, Machine, Millis, Planner, PoolRole, PoolSpec, State, World,
 };
 
-/// What a pool finds of machines.
+/// Result of the capacity check for one pool: how many machines it needs, and how many are available.
 #[plain(Default, Eq)]
 pub struct PoolCapacity {
-    /// The pool.
+    /// Name of the pool.
     pub pool: Id,
-    /// Machines that it still needs to reach its size.
+    /// Number of additional machines that the pool needs to reach its size.
     pub need: u32,
-    /// Free machines that meet all of its constraints, whoever else may want them.
+    /// Number of free machines that meet the pool's constraints, including machines that other pools need.
     pub fitting: u32,
-    /// The fitting ones by zone.
+    /// The `fitting` count for each availability zone.
     pub zones: BTreeMap<String, u32>,
-    /// Machines that it gets when every demand before it is served: at most `need`.
+    /// Number of machines that the pool gets after higher-priority pools are served. At most `need`.
     pub available: u32,
-    /// Fitting machines beyond that: spares for Expand First, unless another pool takes them.
+    /// Number of matching machines that remain free afterwards. Expand First can use them as spares, unless another
+    /// pool allocates them.
     pub spare: u32,
-    /// Fitting machines on their way back to MAAS's pool.
+    /// Number of matching machines that are being released and will become free.
     pub returning: u32,
-    /// Machines that would fit, but failed lately and are left alone for a while.
+    /// Number of matching machines that are quarantined after a recent failure.
     pub quarantined: u32,
-    /// When the first of them should be back, or the first quarantine ends.
+    /// Estimated time at which the first releasing or quarantined machine becomes free, in milliseconds since the Unix
+    /// epoch.
     pub first_eta_ms: Option<Millis>,
-    /// How many machines each constraint keeps out; a machine counts once for every constraint that it misses.
+    /// Number of machines that each constraint rules out. A machine is counted once for every constraint that it fails.
     pub excluded: BTreeMap<Constraint, u32>,
 }
 
 impl PoolCapacity {
-    /// Machines missing.
+    /// Returns how many machines the pool is short of: `need` minus `available`.
     #[must_use]
     pub const fn missing(&self) -> u32 {
         self.need.saturating_sub(self.available)
     }
 }
 
-/// Whether a cluster finds its machines, pool by pool.
+/// Result of `check_capacity`: whether there are enough free machines for each pool of a cluster.
 #[plain(Eq)]
 pub struct CapacityReport {
-    /// Every pool gets all it needs.
+    /// Whether every pool can get all the machines that it needs.
     pub enough: bool,
-    /// The control plane first, then the workers as they are listed.
+    /// Result for each pool: the control plane first, then the worker pools in order.
     pub pools: Vec<PoolCapacity>,
 }
 
-/// One aligned line per pool, and what keeps machines out where some are missing.
+/// Formats the report as one line per pool. A pool that is short of machines also lists the constraints that rule
+/// machines out.
 impl fmt::Display for CapacityReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let widest = self.pools.iter().map(|p| p.pool.len()).max();
@@ -75,10 +78,11 @@ impl fmt::Display for CapacityReport {
     }
 }
 
-/// Enough fitting free machines for `cluster`, beside everything else that `world` wants?
+/// Checks whether there are enough free, matching machines for `cluster`.
 ///
-/// Shared machines are counted once: what provisioned clusters lack, what clusters being provisioned still lack, and what waits before this
-/// one is served first, as [`decide`](crate::decide) does (3.5.5). If the cluster exists already, only what it lacks is needed.
+/// Each machine is counted once. As in [`decide`](crate::decide) (rule 3.5.5), running clusters are served first, then
+/// clusters that are being provisioned, then queued clusters. If `cluster` already exists, only its missing machines
+/// are counted.
 #[must_use]
 pub fn check_capacity(cluster: &ClusterSpec, world: &World) -> CapacityReport {
     let made_up = MadeUp::new(world);
@@ -87,7 +91,7 @@ pub fn check_capacity(cluster: &ClusterSpec, world: &World) -> CapacityReport {
     supply.serve(&fleet, cluster)
 }
 
-/// Free machines, each given out once.
+/// The free machines that remain during a capacity check.
 pub(crate) struct Supply<'a> {
     free: Vec<&'a Machine>,
     failures: BTreeMap<&'a str, usize>,
@@ -112,8 +116,9 @@ impl<'a> Supply<'a> {
         }
     }
 
-    /// What is left when everything that comes before a request about `subject` is served: classes 1 to 4 of 3.5.5, then clusters being
-    /// provisioned, then the queue. A waiting cluster that does not fit keeps what any of its pools could use.
+    /// Returns the machines that remain after all other clusters are served: classes 1 to 4 of rule 3.5.5, then
+    /// provisioning clusters, then the queue. A queued cluster that cannot start holds every machine that matches one
+    /// of its pools.
     pub(crate) fn after_others(fleet: &Fleet<'a>, subject: &str) -> Self {
         let mut supply = Self::all(fleet);
         let states = States::new(fleet);
@@ -147,7 +152,7 @@ impl<'a> Supply<'a> {
         supply
     }
 
-    /// Takes in the machines that the cluster gives back by this change: those of pools that shrink or go.
+    /// Adds the machines that the change releases from shrinking or removed pools.
     pub(crate) fn take_back(&mut self, cluster: &Cluster<'a>, wanted: &ClusterSpec) {
         for pool in &cluster.pools {
             let size = wanted.pool(&pool.spec.id).map_or(0, |p| p.size);
@@ -158,7 +163,8 @@ impl<'a> Supply<'a> {
         }
     }
 
-    /// Gives a cluster what it lacks, the control plane first, then the workers by name, and says what each found.
+    /// Assigns machines to a cluster's pools and reports the result. The control plane goes first, then the workers by
+    /// name.
     pub(crate) fn serve(&mut self, fleet: &Fleet<'_>, cluster: &ClusterSpec) -> CapacityReport {
         let known = fleet.find(&cluster.id);
         let known = |pool: &PoolSpec| known.and_then(|c| c.pool(&pool.id));
@@ -181,7 +187,7 @@ impl<'a> Supply<'a> {
         }
     }
 
-    /// Gives one pool up to `need` machines.
+    /// Assigns up to `need` machines to one pool.
     pub(crate) fn serve_pool(
         &mut self,
         fleet: &Fleet<'_>,
@@ -216,12 +222,13 @@ impl<'a> Supply<'a> {
         found
     }
 
-    /// Free machines left that fit.
+    /// Counts the remaining free machines that match the pool.
     pub(crate) fn fitting(&self, pool: &PoolSpec) -> u32 {
         to_u32(self.free.iter().filter(|m| m.fits(pool)).count())
     }
 
-    /// Takes up to `need` machines: the zone with the fewest nodes, then least waste, fewest failures, system id (§2).
+    /// Takes up to `need` machines. Prefers the zone with the fewest nodes, then the smallest machine, the fewest
+    /// failures and the lowest system ID.
     fn take(&mut self, pool: &PoolSpec, need: u32, mut load: BTreeMap<String, u32>) -> u32 {
         if need == 0 {
             return 0;

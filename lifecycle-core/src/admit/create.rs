@@ -1,4 +1,4 @@
-//! Creating a cluster.
+//! Admission of requests to create a cluster.
 
 use super::capacity::{CapacityReport, Supply};
 use super::{Answer, Judge, refusal, refuse, shown, terminating};
@@ -43,12 +43,12 @@ impl<'a> Judge<'a> {
         Ok(crate::Admission { desired, warnings })
     }
 
-    /// Free machines beside what comes before a request about `subject`.
+    /// Returns the free machines that remain for `subject` after higher-priority demands are served.
     pub(super) fn supply(&self, subject: &str) -> Supply<'a> {
         Supply::after_others(self.fleet, subject)
     }
 
-    /// What is desired beside an earlier bearer of this name.
+    /// Returns the desired state without any earlier cluster or gateway of this name.
     pub(super) fn without(&self, id: &str) -> Desired {
         let mut desired = self.w.desired.clone();
         desired.clusters.retain(|cluster| cluster.id != id);
@@ -56,7 +56,7 @@ impl<'a> Judge<'a> {
         desired
     }
 
-    /// A name is free, or free again once its cluster is deleted and what it did not leave behind is given back.
+    /// Checks that the name is unused, or that its cluster is deleted and has no machines left other than orphans.
     pub(super) fn name_is_free(&self, id: &str) -> Result<(), Refusal> {
         let (clusters, pcgs) = (&self.w.observed.clusters, &self.w.observed.pcgs);
         let named = self.fleet.find(id);
@@ -79,7 +79,7 @@ impl<'a> Judge<'a> {
         refuse(Code::NameTaken, message, hint, facts! {"id": shown(id)})
     }
 
-    /// The gateway exists and stays. That it is busy makes the cluster wait, not fail.
+    /// Checks that the cluster's gateway exists and is not being deleted. A busy gateway only delays the cluster.
     pub(super) fn gateway_takes(&self, spec: &ClusterSpec) -> Result<(), Refusal> {
         let Some(id) = &spec.pcg_id else {
             return Ok(());
@@ -107,7 +107,8 @@ impl<'a> Judge<'a> {
         refuse(Code::PcgMissing, message, hint, args)
     }
 
-    /// E_AZ_UNKNOWN: a zone in which MAAS has no machine at all. One that the pool has already may have lost its machines since.
+    /// Fails with `E_AZ_UNKNOWN` if a newly added zone has no machines in MAAS. Zones that the pool already uses are
+    /// not checked.
     pub(super) fn zones_exist(
         &self,
         spec: &ClusterSpec,
@@ -134,7 +135,7 @@ impl<'a> Judge<'a> {
         Ok(())
     }
 
-    /// A subnet that MAAS does not have, where its subnets were observed. One that was named before may have gone since.
+    /// Rejects a newly named subnet that MAAS does not have. Skipped if no subnets were observed.
     pub(super) fn subnets_exist(
         &self,
         spec: &ClusterSpec,
@@ -157,7 +158,7 @@ impl<'a> Judge<'a> {
         refuse(Code::NotFound, message, hint, args)
     }
 
-    /// E_CAPACITY for the first pool that lacks machines.
+    /// Returns `E_CAPACITY` for the first pool that is short of machines.
     pub(super) fn shortage(
         &self,
         spec: &ClusterSpec,
@@ -217,12 +218,12 @@ impl<'a> Judge<'a> {
         Finding::full(Code::Capacity, path, message, hint, args)
     }
 
-    /// How long it is until then.
+    /// Returns the milliseconds from now until `at`.
     pub(super) fn until_ms(&self, at: Millis) -> u64 {
         u64::try_from(at.saturating_sub(self.w.now_ms)).unwrap_or(0)
     }
 
-    /// A shortage as a refusal; worth repeating when machines come back, if they are enough.
+    /// Converts a shortage to a refusal. Sets a retry time if enough machines are about to become free.
     pub(super) fn capacity_refusal(&self, short: Finding) -> Refusal {
         let arg = |name: &str| short.args.get(name).and_then(serde_json::Value::as_i64);
         let count = |name| arg(name).unwrap_or(0);
@@ -234,13 +235,13 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// The subnets that a cluster and its pools name.
+/// Iterates over the subnet IDs that a cluster and its pools refer to.
 fn named_subnets(spec: &ClusterSpec) -> impl Iterator<Item = &str> {
     let of_pools = spec.pools().filter_map(|p| p.subnet.as_deref());
     spec.network.subnet.as_deref().into_iter().chain(of_pools)
 }
 
-/// The zones of a pool as messages name them.
+/// Formats a pool's zones for messages.
 pub(super) fn zones(pool: &PoolSpec) -> String {
     if pool.azs.is_empty() {
         "any".to_owned()

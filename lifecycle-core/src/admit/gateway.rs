@@ -1,4 +1,4 @@
-//! Gateways: create, resize, upgrade, delete.
+//! Admission of requests to create, resize, upgrade or delete a gateway.
 
 use super::remove::orphans;
 use super::{Answer, Judge, refusal, refuse, shown, some_of, state_name, update};
@@ -144,7 +144,8 @@ impl<'a> Judge<'a> {
         refuse(Code::PcgInUse, message, hint, args)
     }
 
-    /// Machines that forced deletions left behind this gateway: once it is gone, nobody leads to them any more.
+    /// Warns about machines that force deletes orphaned behind this gateway. Deleting the gateway removes the last
+    /// reference to them.
     fn left_behind(&self, gateway: &str) -> Option<Finding> {
         let uses = |cluster: &&Cluster<'_>| cluster.spec.pcg_id.as_deref() == Some(gateway);
         let clusters = self.fleet.clusters.iter().filter(uses);
@@ -183,7 +184,7 @@ impl<'a> Judge<'a> {
         refuse(code, message, "use another gateway", facts! {"id": id})
     }
 
-    /// Neither being installed, upgraded nor resized.
+    /// Fails if the gateway is being installed, upgraded or resized.
     fn idle(&self, gateway: &Cluster<'_>) -> Result<(), Refusal> {
         let (id, state) = (gateway.id, self.state(gateway));
         let doing = match state {
@@ -210,7 +211,7 @@ impl<'a> Judge<'a> {
         refused.map_err(|refusal| refusal.retry_after_ms(self.likely_end_ms(gateway)))
     }
 
-    /// How long replacing or adding what is left should take, one node at a time.
+    /// Estimates the time to replace or add the gateway's remaining nodes, one at a time.
     fn likely_end_ms(&self, gateway: &Cluster<'_>) -> u64 {
         let t = &self.w.policy.timings;
         let path = p50_s(&[t.allocate, t.deploy, t.join, t.settle, t.drain, t.remove]);
@@ -233,7 +234,7 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// The nodes of a gateway that serve.
+/// Iterates over the gateway's joined, live nodes.
 fn joined<'g, 'a>(gateway: &'g Cluster<'a>) -> impl Iterator<Item = &'g NodeView<'a>> {
     let nodes = gateway.nodes();
     nodes.filter(|node| node.is_joined() && node.phase.is_live())

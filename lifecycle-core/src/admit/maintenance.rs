@@ -1,4 +1,4 @@
-//! Maintenance: machines that are emptied for somebody, and nodes of which somebody knows more than the machines tell.
+//! Admission of maintenance requests and power-off confirmations.
 
 use super::{Answer, Judge, refuse, shown, stale};
 use crate::fleet::etcd::{View, quorum};
@@ -9,7 +9,7 @@ use crate::prelude::*;
 use crate::{Code, Finding, MachineSet};
 
 impl Judge<'_> {
-    /// Capacity and quorum first: no etcd loses its majority by it, and no pool its last node.
+    /// Starts a maintenance, unless etcd would lose quorum or a pool would lose its last available node.
     pub(super) fn begin_maintenance(&self, machines: &MachineSet) -> Answer {
         let mut admission = self.unchanged()?;
         if self.w.desired.maintenance.contains(machines) {
@@ -82,7 +82,7 @@ impl Judge<'_> {
         Ok(admission)
     }
 
-    /// A node that reports is not off, whoever says so.
+    /// Records that a node is powered off. Rejects the request if the node is still Ready.
     pub(super) fn confirm_off(&self, id: &str, node: &str) -> Answer {
         let cluster = self.cluster(id)?;
         let nodes = cluster.nodes();

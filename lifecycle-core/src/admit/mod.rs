@@ -1,4 +1,4 @@
-//! Judging what a user asks for: 3.4 "What admit answers", 3.7, 3.8.
+//! Admission: checks a request against the current state, and applies it to the desired state.
 
 mod addresses;
 mod approval;
@@ -23,30 +23,31 @@ use crate::{
     Request, Severity, State, World, ms_of, seconds_up,
 };
 
-/// Judges a request against the world and gives the desired state that carries it out. Never changes anything itself.
+/// Validates a request against the current state, and returns the desired state with the request applied.
 ///
-/// The answer is for this observation: the host writes `desired` if it is still the one that was judged. Accepted requests are stamped with
-/// the clock of 3.7.
+/// `world` is not modified. Store the returned `desired` only if the desired state has not changed since you read it.
+/// Accepted requests are timestamped with a clock that never runs backwards (rule 3.7).
 ///
 /// ```
-/// use lifecycle_core::{ClusterSpec, Code, PoolSpec, Request, World, admit};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{ClusterSpec, Code, PoolSpec, Request, World, admit};
 ///
-/// let world = World::new(1_770_000_000_000); // no machine at all
+/// let world = World::new(1_770_000_000_000); // no machines
 /// let cluster = ClusterSpec::new("prod").control_plane(PoolSpec::control_plane("cp", 3));
 ///
 /// let refusal = admit(&Request::create(cluster.clone()), &world).unwrap_err();
 /// assert_eq!(refusal.code, Code::Capacity);
 /// assert!(refusal.message.starts_with("need 3 machines"));
 ///
-/// // It may wait for them instead.
+/// // Queue the cluster until machines are available.
 /// let admission = admit(&Request::create_or_queue(cluster), &world)?;
 /// assert_eq!(admission.desired.clusters[0].id, "prod");
 /// assert_eq!(admission.warnings[0].code, Code::Capacity);
-/// # Ok::<(), lifecycle_core::Refusal>(())
+/// # Ok::<(), palette_maas::lifecycle::Refusal>(())
 /// ```
 ///
 /// # Errors
-/// The refusal, with its stable code, what to do, and where waiting helps, for how long.
+/// Returns a [`Refusal`] with a stable code and a hint. If waiting can help, it includes the time after which to retry.
 pub fn admit(request: &Request, world: &World) -> Result<Admission, Refusal> {
     let made_up = MadeUp::new(world);
     let fleet = Fleet::new(world, &made_up, Planner::Engine);
@@ -87,7 +88,7 @@ pub fn admit(request: &Request, world: &World) -> Result<Admission, Refusal> {
     }
 }
 
-/// What a request is judged by.
+/// The request and the state that it is checked against.
 struct Judge<'a> {
     request: &'a Request,
     w: &'a World,
@@ -98,7 +99,7 @@ struct Judge<'a> {
 type Answer = Result<Admission, Refusal>;
 
 impl<'a> Judge<'a> {
-    /// The cluster of this name; gateways are not meant.
+    /// Looks up a cluster by name. Fails if the name is unknown or belongs to a gateway.
     fn cluster(&self, id: &str) -> Result<&'a Cluster<'a>, Refusal> {
         let args = facts! {"id": shown(id)};
         match self.fleet.find(id) {
@@ -115,7 +116,7 @@ impl<'a> Judge<'a> {
         }
     }
 
-    /// What to ask for if a cluster was taken for a gateway, or a gateway for a cluster.
+    /// Returns a hint with the right request for a user who confused a cluster and a gateway.
     const fn other_request(&self) -> &'static str {
         match self.request {
             Request::Delete { .. } | Request::Abort { .. } | Request::ForceDelete { .. } => {
@@ -132,7 +133,7 @@ impl<'a> Judge<'a> {
         state::state(self.fleet, cluster)
     }
 
-    /// E_STALE_INPUT: what depends on free machines and addresses is judged neither by an old look nor without one.
+    /// Fails with `E_STALE_INPUT` if the machine list is unread or too old for capacity and address checks.
     fn fresh(&self) -> Result<(), Refusal> {
         let age = self.fleet.seen.age_ms();
         let most = ms_of(self.w.policy.observation_max_age_s);
@@ -147,7 +148,7 @@ impl<'a> Judge<'a> {
         Err(stale(message).args(facts! {"age_ms": age, "max_age_ms": most}))
     }
 
-    /// The desired state with a change.
+    /// Returns an admission whose desired state has `change` applied.
     fn changed(&self, change: impl FnOnce(&mut Desired)) -> Admission {
         let mut desired = self.w.desired.clone();
         change(&mut desired);
@@ -155,7 +156,7 @@ impl<'a> Judge<'a> {
         Admission { desired, warnings }
     }
 
-    /// The desired state with one cluster changed.
+    /// Returns an admission with `change` applied to one cluster.
     fn with(&self, id: &str, change: impl FnOnce(&mut ClusterSpec)) -> Admission {
         self.changed(|desired| {
             let named = desired.clusters.iter_mut().filter(|c| c.id == id);
@@ -165,7 +166,7 @@ impl<'a> Judge<'a> {
         })
     }
 
-    /// The desired state with one gateway changed.
+    /// Returns an admission with `change` applied to one gateway.
     fn with_gateway(&self, id: &str, change: impl FnOnce(&mut PcgSpec)) -> Admission {
         self.changed(|desired| {
             let named = desired.pcgs.iter_mut().filter(|g| g.id == id);
@@ -179,7 +180,8 @@ impl<'a> Judge<'a> {
         Ok(self.changed(|_| {}))
     }
 
-    /// Whether there are the zones, subnets and addresses that `spec`, which is at `path`, asks for anew.
+    /// Checks that the zones, subnets and IP addresses that `spec` newly requires exist. `path` is the spec's JSON
+    /// pointer.
     fn has_places(
         &self,
         spec: &ClusterSpec,
@@ -200,7 +202,7 @@ impl<'a> Judge<'a> {
         Ok(())
     }
 
-    /// The same as far as it holds anything: what is deleted has no address, range or node any more.
+    /// Returns `desired` without the pools and networks of deleted clusters, which use no resources.
     fn held(&self, desired: &Desired) -> Desired {
         let mut held = desired.clone();
         for cluster in &mut held.clusters {
@@ -214,7 +216,7 @@ impl<'a> Judge<'a> {
         held
     }
 
-    /// Refuses what [`validate`](crate::validate) finds wrong under `path`, and gives its warnings there.
+    /// Rejects any error that [`validate`](crate::validate) finds under `path`, and returns the warnings for that path.
     fn validated(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
         let mut findings = validate_under(&self.held(desired), &self.w.policy);
         findings.retain(|finding| finding.code == Code::Limit || is_below(finding, path));
@@ -227,13 +229,13 @@ impl<'a> Judge<'a> {
     }
 }
 
-/// Whether a finding is about a part of what is at `path`.
+/// Returns whether a finding's path is nested under `path`.
 fn is_below(finding: &Finding, path: &str) -> bool {
     let rest = finding.path.strip_prefix(path);
     rest.is_some_and(|rest| rest.starts_with('/'))
 }
 
-/// The warnings, or the first error as a refusal.
+/// Returns the first error as a refusal, or else the warnings.
 fn warnings_or_refusal(findings: Vec<Finding>) -> Result<Vec<Finding>, Refusal> {
     let mut errors = findings.iter().filter(|f| f.severity == Severity::Error);
     match errors.next() {
@@ -242,7 +244,7 @@ fn warnings_or_refusal(findings: Vec<Finding>) -> Result<Vec<Finding>, Refusal> 
     }
 }
 
-/// A refusal with all that belongs to it: what is the matter, what to do, and the values in the message.
+/// Returns a refusal with a message, hint and arguments.
 fn refuse<T>(
     code: Code,
     message: impl Into<String>,
@@ -265,7 +267,7 @@ fn stale(message: impl Into<String>) -> Refusal {
     Refusal::new(Code::StaleInput, message).hint("observe MAAS and Palette again")
 }
 
-/// What is said of a cluster or gateway that is on its way out.
+/// Returns the refusal for a cluster or gateway that is deleting, aborting or deleted.
 fn terminating(id: &str, state: State) -> Option<Refusal> {
     let wait = "wait until it is gone; after 15 minutes force delete is possible";
     let again = "create it again, or one of another name";
@@ -279,12 +281,12 @@ fn terminating(id: &str, state: State) -> Option<Refusal> {
     Some(refusal.hint(hint).arg("id", id))
 }
 
-/// A state as sentences call it.
+/// Returns a state's name for messages.
 fn state_name(state: State) -> String {
     format!("{state:?}")
 }
 
-/// `a, b, c and 4 more`.
+/// Joins the first ten names, as in `a, b, c and 4 more`.
 fn some_of(names: &[String]) -> String {
     const MOST: usize = 10;
     match names.len().checked_sub(MOST) {

@@ -1,11 +1,11 @@
-//! Pause and resume.
+//! Admission of pause and resume requests.
 
 use super::{Answer, Judge, refuse, shown, terminating};
 use crate::prelude::*;
 use crate::{ClusterSpec, Code, Refusal};
 
 impl Judge<'_> {
-    /// The cluster, unless it is going.
+    /// Returns the cluster's spec, unless the cluster is terminating or deleted.
     pub(super) fn standing(&self, id: &str) -> Result<&ClusterSpec, Refusal> {
         let cluster = self.cluster(id)?;
         terminating(id, self.state(cluster)).map_or(Ok(cluster.spec), Err)

@@ -1,4 +1,4 @@
-//! Delete, abort, force delete: 3.4, 3.7.
+//! Admission of delete, abort and force delete requests (rules 3.4 and 3.7).
 
 use super::{Answer, Judge, refuse, some_of, state_name, terminating};
 use crate::fleet::clock;
@@ -93,7 +93,7 @@ impl Judge<'_> {
     }
 }
 
-/// W_ORPHANS: machines that nobody will give back.
+/// Returns the `W_ORPHANS` warning for machines that will not be released.
 pub(super) fn orphans(id: &str, left: Vec<String>) -> Finding {
     let message = match left.len() {
         0 => format!("{id} leaves no machine behind"),

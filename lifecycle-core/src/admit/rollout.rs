@@ -1,4 +1,5 @@
-//! Can what is asked for be rolled out: a spare machine for Expand First, a machine to come back on for Contract First.
+//! Admission checks for rolling updates: Expand First needs a spare machine, and Contract First needs a machine for the
+//! replacement.
 
 use super::capacity::Supply;
 use super::create::zones;
@@ -11,7 +12,7 @@ use crate::prelude::*;
 use crate::{ClusterSpec, Code, Finding, OnNoSpare, PoolRole, PoolSpec, Refusal, Repave};
 
 impl Judge<'_> {
-    /// Judges the pools of an existing cluster or gateway that `spec` makes roll, one after the other: a spare is used again by the next.
+    /// Checks each pool whose nodes `spec` replaces. Pools update one after another, so they can share a spare machine.
     pub(super) fn rollout(
         &self,
         spec: &ClusterSpec,
@@ -53,7 +54,7 @@ impl Judge<'_> {
         Ok(warnings)
     }
 
-    /// E_CONTRACT_WOULD_LOSE_CAPACITY: no free machine fits, and neither does this node's own.
+    /// Fails with `E_CONTRACT_WOULD_LOSE_CAPACITY` if an outdated node's own machine no longer matches the pool.
     fn comes_back(&self, pool: &PoolSpec, outdated: &[&NodeView<'_>]) -> Result<(), Refusal> {
         let lost = outdated.iter().find_map(|node| {
             let machine = node.machine?;
@@ -77,13 +78,14 @@ impl Judge<'_> {
         Err(refusal)
     }
 
-    /// How long until the first machine that fits is back or out of quarantine.
+    /// Returns the time until the first matching machine finishes its release or quarantine.
     fn first_ms(&self, pool: &PoolSpec) -> Option<u64> {
         let first = forecast(self.fleet, &self.w.memory, pool).first_ms;
         first.map(|at| self.until_ms(at))
     }
 
-    /// `back`: a node that is drained first has a machine to come back on.
+    /// Applies `on_no_spare` if no spare machine or address exists. `back` says whether a node that is removed first
+    /// could be recreated.
     fn spare(
         &self,
         cluster: &Cluster<'_>,
@@ -152,7 +154,7 @@ impl Judge<'_> {
     }
 }
 
-/// Whether the node has to go for the pool to be as wanted.
+/// Returns whether the new pool spec requires replacing this node.
 fn leaves(node: &NodeView<'_>, now: &Pool<'_>, pool: &PoolSpec) -> bool {
     if !node.is_joined() || !node.phase.is_staying() || node.left_alone.is_some() {
         return false;

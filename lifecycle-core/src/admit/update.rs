@@ -1,4 +1,4 @@
-//! Changing a cluster.
+//! Admission of requests to update a cluster.
 
 use super::{Answer, Judge, refuse, shown, terminating};
 use crate::fleet::etcd::{View, member_node};
@@ -62,8 +62,8 @@ impl Judge<'_> {
     }
 }
 
-/// The wanted specification with what only requests of their own may change: stamps, and a pause once it is set. A repave that is not
-/// approved leaves every pool at what was approved last.
+/// Merges the new spec with the fields that only other requests may change, such as timestamps and an active pause. An
+/// unapproved repave keeps each pool's last approved revision.
 fn merged(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
     let mut spec = ClusterSpec {
         requested_ms: old.requested_ms,
@@ -103,7 +103,7 @@ fn merged(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
     spec
 }
 
-/// What cannot change on a cluster that stands.
+/// Rejects changes to fields that are immutable on an existing cluster.
 fn kept(old: &ClusterSpec, spec: &ClusterSpec, state: State) -> Result<(), Refusal> {
     let fixed = |field: &str| {
         let message = format!("{field} cannot be changed");
@@ -137,7 +137,7 @@ fn kept(old: &ClusterSpec, spec: &ClusterSpec, state: State) -> Result<(), Refus
     }
 }
 
-/// E_DOWNGRADE, E_VERSION_SKIP, and E_VERSION_SKEW against the nodes as they are.
+/// Checks the new version against the running nodes: `E_DOWNGRADE`, `E_VERSION_SKIP` and `E_VERSION_SKEW`.
 pub(super) fn versions(
     cluster: &Cluster<'_>,
     old: Option<&PoolSpec>,
@@ -182,7 +182,7 @@ pub(super) fn versions(
     Ok(())
 }
 
-/// E_CP_MULTI_STEP_LOSS: a control plane is made smaller only from health.
+/// Fails with `E_CP_MULTI_STEP_LOSS` if an unhealthy control plane would be scaled down.
 fn shrink(cluster: &Cluster<'_>, pool: &PoolSpec) -> Result<(), Refusal> {
     let Some(now) = cluster.cp().filter(|now| pool.size < now.size) else {
         return Ok(());

@@ -1,4 +1,4 @@
-//! One cluster, put together from what is wanted and what was seen of it.
+//! Builds one cluster's view from its spec and its observed state.
 use crate::prelude::*;
 use crate::{
     ClusterObs, ClusterSpec, Diagnostic, DiagnosticCode, DrainBy, Erase, Etcd, EtcdView, Finding,
@@ -15,31 +15,31 @@ use crate::fleet::pool::{mark_revision, target};
 use crate::fleet::seen::is_free_status;
 use crate::fleet::{Cluster, NodeView, Phase, Pool, Seen, evidence, palette, returning};
 
-/// Machines of ours that still are something to give back: not yet free, not out of service.
+/// Returns whether the machine has an owner and still has to be released: it is neither free nor out of service.
 pub(crate) fn is_held(m: &Machine) -> bool {
     m.owner.is_some() && !m.status.is_gone() && !is_free_status(m.status)
 }
 
-/// Nodes of each pool.
+/// Nodes, keyed by pool name.
 type Views<'a> = BTreeMap<&'a str, Vec<NodeView<'a>>>;
 
-/// What a cluster is put together from.
+/// The inputs for building one cluster's view.
 pub(crate) struct Parts<'f, 'a> {
     pub(crate) seen: &'f Seen<'a>,
     pub(crate) spec: &'a ClusterSpec,
     pub(crate) is_pcg: bool,
     pub(crate) number: usize,
     pub(crate) obs: &'a ClusterObs,
-    /// The record was that of an earlier cluster of this name.
+    /// Whether the observed record belongs to an earlier cluster of this name.
     pub(crate) is_new: bool,
-    /// By id.
+    /// The cluster's nodes, sorted by ID.
     pub(crate) nodes: Vec<&'a Node>,
-    /// By id.
+    /// The cluster's machines, sorted by system ID.
     pub(crate) machines: Vec<&'a Machine>,
-    /// Machines that an earlier cluster left behind.
+    /// Machines that an earlier cluster of this name orphaned.
     pub(crate) left: Vec<&'a Machine>,
     pub(crate) pending: Vec<&'a PendingAction>,
-    /// Pools that only nodes still know.
+    /// Pools that have nodes but are no longer in the spec.
     pub(crate) extra: Vec<&'a PoolSpec>,
 }
 
@@ -125,7 +125,7 @@ impl<'a> Parts<'_, 'a> {
         self.spec.managed_by.follows_cluster_api()
     }
 
-    /// The control plane first, then the workers by name.
+    /// Builds the pools: the control plane first, then the workers by name.
     fn pools(&self, etcd: &EtcdTerms<'a>, views: &mut Views<'a>) -> Vec<Pool<'a>> {
         let (seen, spec) = (self.seen, self.spec);
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
@@ -173,7 +173,8 @@ impl<'a> Parts<'_, 'a> {
         all.map(pool).collect()
     }
 
-    /// Machines that run for the cluster, and how many of them have no node; where no node is listed at all, members of etcd tell of them too.
+    /// Counts the cluster's deployed machines, and those without a node. If no nodes are listed, healthy etcd members
+    /// count too.
     fn known_nodes(&self, views: &Views<'_>, etcd: Option<&EtcdView>) -> Known {
         let nodes = || views.values().flatten();
         let is_empty = nodes().all(|node| node.observed.is_none());
@@ -196,7 +197,7 @@ impl<'a> Parts<'_, 'a> {
     }
 }
 
-/// Finds each node its machine, and each machine one node.
+/// Matches nodes to machines, with at most one node per machine.
 struct Finder<'p, 'a> {
     seen: &'p Seen<'a>,
     spec: &'a ClusterSpec,
@@ -205,11 +206,11 @@ struct Finder<'p, 'a> {
     ids: Ids<'a>,
     claimed: Vec<bool>,
     claimed_beside: BTreeSet<&'a str>,
-    /// The machine of the next node mostly is the next one.
+    /// Index at which to look first. Consecutive nodes usually have consecutive machines.
     next: usize,
-    /// Nodes whose machine MAAS should list.
+    /// Counts of the nodes whose machines MAAS should list.
     listed: Known,
-    /// How many moments lie ahead, and how far at most.
+    /// Number of timestamps in the future, and the largest offset.
     future: (u32, Millis),
     diagnostics: Vec<Diagnostic>,
 }
@@ -232,7 +233,7 @@ impl<'p, 'a> Finder<'p, 'a> {
         }
     }
 
-    /// By pool: nodes as observed, corrected by what is pending, and the Planned ones.
+    /// Returns the nodes by pool, adjusted for pending actions and including nodes whose allocation is pending.
     fn views(&mut self, parts: &Parts<'_, 'a>) -> Views<'a> {
         let nodes = &parts.nodes;
         let mut pending_of: BTreeMap<&str, Vec<&PendingAction>> = BTreeMap::new();
@@ -339,7 +340,7 @@ impl<'p, 'a> Finder<'p, 'a> {
         node
     }
 
-    /// The node's machine, if it is ours, there, and no other node's.
+    /// Returns the node's machine if it exists, belongs to this node, and is claimed by no other node.
     fn machine_of(&mut self, n: &'a Node) -> Option<&'a Machine> {
         let seen = self.seen;
         let id = n.system_id.as_deref()?;
@@ -379,7 +380,7 @@ impl<'p, 'a> Finder<'p, 'a> {
         }
     }
 
-    /// A node that reports is there, though MAAS does not list its machine, or says that it is somebody else's.
+    /// Protects a Ready node whose machine MAAS does not list, or lists with a different owner.
     fn misplaced(&mut self, n: &Node, machine: Option<&Machine>) -> Option<LeftAlone<'a>> {
         let reports = n.object && n.ready.is_true() && n.joined_ms.is_some();
         if machine.is_some() || self.is_palette || !reports {
@@ -405,7 +406,8 @@ impl<'p, 'a> Finder<'p, 'a> {
     }
 }
 
-/// Control-plane nodes that work, and how many of them etcd does not list. If it lacks only drained ones, they have left it.
+/// Counts the deployed control-plane nodes, and those that etcd does not list. If only drained nodes are missing, they
+/// have left etcd.
 fn known_members(cp: Option<&Vec<NodeView<'_>>>, seen: Option<&EtcdView>) -> Known {
     let (Some(cp), Some(seen)) = (cp, seen) else {
         return Known::default();
@@ -423,7 +425,7 @@ fn known_members(cp: Option<&Vec<NodeView<'_>>>, seen: Option<&EtcdView>) -> Kno
     }
 }
 
-/// 3.1 What is wrong with a specification: it is not planned by.
+/// Rule 3.1: returns the first error in a cluster's spec.
 pub(crate) fn invalid(spec: &crate::ClusterSpec, is_pcg: bool, world: &World) -> Option<Finding> {
     let (nodes, most) = (nodes_wanted(spec), world.policy.limits.nodes);
     validate::unknown_version(&world.desired)

@@ -1,4 +1,4 @@
-//! 3.5.1 free and fits: which machines and addresses could serve a pool now, and when the next will.
+//! Rule 3.5.1: which machines and addresses are available to a pool now, and when more will be.
 use crate::prelude::*;
 use crate::{Constraint, Machine, MachineStatus, Memory, Millis, Planner, PoolSpec};
 
@@ -6,12 +6,12 @@ use crate::fleet::seen::{exclusion, kept_out_until};
 use crate::fleet::supply::{Forecast, NearMisses};
 use crate::fleet::{Cluster, Fleet, Phase, Pool, returning};
 
-/// Somebody needs the machine for maintenance.
+/// Returns whether the machine is requested or tagged for maintenance.
 fn is_needed(fleet: &Fleet<'_>, m: &Machine) -> bool {
     fleet.seen.is_called_for(m) || m.tags.contains(&fleet.seen.policy.maintenance_tag)
 }
 
-/// Why nobody may take this machine now.
+/// Returns why no pool may allocate this machine now, or `None` if it is free.
 pub(crate) fn unavailable(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> Option<Constraint> {
     let seen = &fleet.seen;
     if m.status != MachineStatus::Ready {
@@ -30,13 +30,14 @@ pub(crate) fn unavailable(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> Op
     }
 }
 
-/// free: ready, not locked, nobody's, not in a pending Allocate, not needed for maintenance, not in quarantine.
+/// Returns whether the machine is Ready, unlocked, unowned, not being allocated, not in maintenance and not
+/// quarantined.
 pub(crate) fn is_free(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> bool {
     unavailable(fleet, memory, m).is_none()
 }
 
-/// What keeps machines out that are nobody's: how many miss one thing alone, by what that is (`2 without the tags gpu`); if each misses several
-/// things, how many miss each.
+/// Describes why unowned machines do not match a pool, such as `2 without the tags gpu`. Counts machines that fail
+/// exactly one constraint, or all failures if there are no such machines.
 pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMisses> {
     // Who is in quarantine or about to be taken is told elsewhere.
     let held = |m: &Machine| {
@@ -64,14 +65,14 @@ pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMiss
     (!list.is_empty()).then(|| (lead, list.join(", ")))
 }
 
-/// Free addresses of a subnet; none known: not counted.
+/// Returns a subnet's free addresses, or `None` if the subnet is not observed.
 pub(crate) fn free_ips(fleet: &Fleet<'_>, subnet: Option<&str>) -> Option<u32> {
     let subnet = fleet.seen.subnets.get(subnet?)?;
     let planned = fleet.supply.planned.get(&subnet.id).copied().unwrap_or(0);
     Some(subnet.free_ips.saturating_sub(planned))
 }
 
-/// How many nodes of this pool could be created now, by machines and addresses.
+/// Returns how many nodes this pool could create now, limited by machines and addresses.
 pub(crate) fn free_fits(
     fleet: &Fleet<'_>,
     memory: &Memory,
@@ -82,7 +83,7 @@ pub(crate) fn free_fits(
     free_ips(fleet, cluster.subnet(pool.spec)).map_or(fitting, |ips| fitting.min(ips))
 }
 
-/// How many free machines fit any of these pools.
+/// Counts the free machines that match any of these pools.
 pub(crate) fn fitting_any(fleet: &Fleet<'_>, memory: &Memory, pools: &[Pool<'_>]) -> u32 {
     let kinds: BTreeSet<usize> = pools.iter().map(|p| p.kind).collect();
     let kinds: Vec<usize> = kinds.into_iter().collect();
@@ -97,7 +98,7 @@ pub(crate) fn fitting_any(fleet: &Fleet<'_>, memory: &Memory, pools: &[Pool<'_>]
     })
 }
 
-/// [`forecast`] for a pool of the fleet.
+/// Returns the cached [`forecast`] for a pool.
 pub(crate) fn forecast_for(fleet: &Fleet<'_>, memory: &Memory, pool: &Pool<'_>) -> Forecast {
     let known = fleet.supply.forecasts.borrow().get(&pool.kind).copied();
     known.unwrap_or_else(|| {
@@ -149,7 +150,7 @@ pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> F
     }
 }
 
-/// Why hosts exclude free machines that fit the pool, each reason once.
+/// Returns the distinct reasons for which the caller excludes free machines that match the pool.
 pub(crate) fn exclusions<'f>(
     fleet: &'f Fleet<'_>,
     memory: &'f Memory,

@@ -1,4 +1,4 @@
-//! 3.7 Force delete and clocks: a clock that never runs backwards, for this one gate.
+//! Rule 3.7: a monotonic clock for the 15-minute wait before a force delete.
 use crate::prelude::*;
 use crate::{Diagnostic, DiagnosticCode, FORCE_DELETE_AFTER_MS, Memory, Millis, Role, World};
 
@@ -7,19 +7,19 @@ use crate::fleet::state::abort_honoured;
 
 const DAY_MS: Millis = 86_400_000;
 
-/// The clock of the force-delete gate.
+/// One reading of the monotonic clock.
 #[derive(Clone, Debug)]
 pub(crate) struct Clock {
-    /// max(now, high-water mark), the mark already risen.
+    /// The later of the current time and the high-water mark.
     pub(crate) t: Millis,
-    /// The mark to remember.
+    /// The high-water mark to store in memory.
     pub(crate) hwm: Millis,
-    /// The clock leapt by more than 24 h in this call.
+    /// Whether the clock advanced by more than 24 hours in this call.
     pub(crate) jumped: bool,
     pub(crate) diagnostics: Vec<Diagnostic>,
 }
 
-/// Reads the clock against the remembered mark.
+/// Compares the current time with the stored high-water mark.
 pub(crate) fn read(now: Millis, memory: &Memory) -> Clock {
     let mut diagnostics = Vec::new();
     let mut say = |code, later: Millis, earlier| {
@@ -51,7 +51,7 @@ pub(crate) fn read(now: Millis, memory: &Memory) -> Clock {
     }
 }
 
-/// Since when the cluster is Deleting or Aborting.
+/// Returns the time at which the cluster began Deleting or Aborting.
 pub(crate) fn started(world: &World, cluster: &Cluster<'_>, clock: &Clock) -> Millis {
     let remembered = world.memory.clusters.get(cluster.id);
     let remembered = remembered.and_then(|m| m.terminating_since_ms);
@@ -71,7 +71,7 @@ pub(crate) fn started(world: &World, cluster: &Cluster<'_>, clock: &Clock) -> Mi
     }
 }
 
-/// How long until a force delete is possible: 0 when it is.
+/// Returns the time until a force delete is allowed, or 0 if it is allowed now.
 pub(crate) fn force_remaining_ms(world: &World, started_ms: Millis, clock: &Clock) -> u64 {
     let by_clock = early_ms(started_ms, clock.t);
     let by_server = if clock.jumped {
@@ -82,13 +82,13 @@ pub(crate) fn force_remaining_ms(world: &World, started_ms: Millis, clock: &Cloc
     u64::try_from(by_clock.max(by_server)).unwrap_or(0)
 }
 
-/// By how much `at` comes before the 15 minutes are over; 0 if it does not. The end itself may lie beyond all clocks.
+/// Returns how much of the 15-minute wait remains at `at`, without overflowing.
 pub(crate) fn early_ms(started_ms: Millis, at: Millis) -> Millis {
     let passed = at.saturating_sub(started_ms);
     FORCE_DELETE_AFTER_MS.saturating_sub(passed).max(0)
 }
 
-/// Whether the accepted force delete counts: a request made too early never fires later.
+/// Returns whether the stored force delete is valid. A request that was made too early never takes effect.
 pub(crate) fn force_honoured(cluster: &Cluster<'_>, started_ms: Millis) -> bool {
     cluster.spec.force_delete.as_ref().is_some_and(|seen| {
         early_ms(started_ms, seen.requested_ms) == 0

@@ -1,4 +1,4 @@
-//! A cluster or gateway with its pools, as every rule looks at it.
+//! The rules' view of a cluster or gateway and its pools.
 use crate::prelude::*;
 use crate::{ClusterObs, ClusterSpec, Machine, Millis, PoolSpec, Repave};
 
@@ -6,9 +6,9 @@ use crate::fleet::etcd::{EtcdTerms, NodeContext};
 use crate::fleet::evidence::{Doubt, Source};
 use crate::fleet::{NodeView, Pool};
 
-/// A cluster, or a gateway planned as one.
+/// A cluster, or a gateway treated as a cluster.
 pub(crate) struct Cluster<'a> {
-    /// Its place in the fleet.
+    /// Index of the cluster in the fleet.
     pub(crate) number: usize,
     pub(crate) id: &'a str,
     pub(crate) spec: &'a ClusterSpec,
@@ -17,26 +17,26 @@ pub(crate) struct Cluster<'a> {
     pub(crate) etcd: EtcdTerms<'a>,
     /// The control plane first, then the workers by name.
     pub(crate) pools: Vec<Pool<'a>>,
-    /// Every machine of ours, by system id.
+    /// The cluster's machines, sorted by system ID.
     pub(crate) machines: Vec<&'a Machine>,
-    /// Each of them is a node's: none is left over.
+    /// Whether every machine of the cluster has a node.
     pub(crate) all_used: bool,
-    /// Machines of nodes in pools that a gateway does not name: not planned, and not lost either.
+    /// Machines of nodes in pools that a gateway's spec does not name. They are neither planned nor released.
     pub(crate) unplanned: Vec<&'a str>,
-    /// Names of nodes that machines or pending actions show and perhaps nothing else does.
+    /// Node names that appear in machine owners or pending actions, and perhaps nowhere else.
     pub(crate) named: Vec<&'a str>,
-    /// A call about it is under way.
+    /// Whether the cluster has a pending action.
     pub(crate) has_pending: bool,
-    /// An earlier cluster of its name has left a record.
+    /// Whether the observed record belongs to an earlier cluster of this name.
     pub(crate) is_new: bool,
-    /// Machines that such a one left behind: never touched.
+    /// Machines that an earlier cluster of this name orphaned. They are never changed.
     pub(crate) left: Vec<&'a Machine>,
-    /// Sources from whose gaps nothing follows.
+    /// Sources that are unread or too incomplete to trust.
     pub(crate) doubts: Vec<Doubt>,
-    /// What is missing is gone, says an operator.
+    /// Whether an operator has confirmed that the missing objects are really gone.
     pub(crate) is_confirmed: bool,
     pub(crate) provisioned_ms: Option<Millis>,
-    /// What is wrong with its specification.
+    /// The first error in the cluster's spec.
     pub(crate) invalid: Option<crate::Finding>,
     pub(crate) is_palette: bool,
 }
@@ -77,7 +77,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// A change of this pool waits for somebody's word.
+    /// Returns whether a change to this pool is waiting for approval.
     pub(crate) fn awaits_approval(&self, pool: &Pool<'_>) -> bool {
         let approved = pool.spec.approved_revision.as_ref();
         let is_changed = approved.is_some_and(|r| *r != pool.spec.revision);
@@ -90,12 +90,12 @@ impl<'a> Cluster<'a> {
             .or(self.spec.network.subnet.as_deref())
     }
 
-    /// Whether machines or nodes are not seen well enough to plan by.
+    /// Returns whether the machine or node list is too incomplete to plan with.
     pub(crate) fn is_unseen(&self) -> bool {
         self.doubts.iter().any(|d| d.source != Source::Etcd)
     }
 
-    /// Whether any of it was begun.
+    /// Returns whether provisioning has started.
     pub(crate) fn is_started(&self) -> bool {
         self.record.initialized
             || self.has_pending

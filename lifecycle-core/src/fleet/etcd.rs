@@ -1,20 +1,20 @@
-//! 3.5.0 Terms of the control plane: etcd as seen, and what may be taken from it.
+//! Rule 3.5.0: the observed state of etcd, and when a member can be removed safely.
 use crate::prelude::*;
 use crate::{ClusterObs, Etcd, EtcdMember, EtcdView, ms_of};
 
 use crate::fleet::lookup::in_order;
 use crate::fleet::{NodeView, Phase, Seen};
 
-/// What is known of etcd.
+/// What the engine knows about etcd's quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum View {
-    /// Not founded yet.
+    /// The control plane is not initialized yet.
     Uninitialised,
-    /// Not known: nothing is created or taken away.
+    /// There is no reliable observation, so no control-plane node is created or removed.
     Unknown,
-    /// Known to have no majority.
+    /// etcd has lost quorum.
     Lost,
-    /// Known to have one.
+    /// etcd has quorum.
     Good,
 }
 
@@ -24,12 +24,12 @@ impl View {
     }
 }
 
-/// q(n): the majority of n voters.
+/// Returns the quorum size for `n` voters.
 pub(crate) const fn quorum(n: u32) -> u32 {
     n / 2 + 1
 }
 
-/// How many more voters may fail before the majority is gone; negative: that many are missing.
+/// Returns how many more voters can fail before quorum is lost. A negative number means that quorum is lost.
 pub(crate) fn tolerance(members: &[EtcdMember]) -> i32 {
     let voters = to_u32(members.iter().filter(|m| !m.learner).count());
     let healthy = members.iter().filter(|m| m.is_healthy_voter()).count();
@@ -37,23 +37,24 @@ pub(crate) fn tolerance(members: &[EtcdMember]) -> i32 {
     healthy.saturating_sub(i32::try_from(quorum(voters)).unwrap_or(i32::MAX))
 }
 
-/// The view with its counts.
+/// The state of etcd, with its member counts.
 #[derive(Clone, Debug)]
 pub(crate) struct EtcdTerms<'a> {
     pub(crate) kind: Etcd,
     pub(crate) view: View,
     /// Sorted by member id.
     pub(crate) members: Vec<&'a EtcdMember>,
-    /// M.
+    /// Number of voters.
     pub(crate) voters: u32,
-    /// L.
+    /// Number of learners.
     pub(crate) learners: u32,
-    /// h.
+    /// Number of healthy voters.
     pub(crate) healthy: u32,
 }
 
 impl<'a> EtcdTerms<'a> {
-    /// `cp_joined`: a control-plane node has joined; `node_ids`: the cluster's nodes, to which healthy voters must map.
+    /// Evaluates an etcd observation. `cp_joined` says whether a control-plane node has joined. Every healthy voter
+    /// must satisfy `is_node`.
     pub(crate) fn new(
         snapshot: &Seen<'a>,
         kind: Etcd,
@@ -98,7 +99,7 @@ impl<'a> EtcdTerms<'a> {
         }
     }
 
-    /// No control plane at all: rules about it hold trivially.
+    /// The value for a cluster without a control plane, for which all etcd checks pass.
     pub(crate) const NONE: Self = Self {
         kind: Etcd::External,
         view: View::Good,
@@ -112,7 +113,7 @@ impl<'a> EtcdTerms<'a> {
         self.kind == Etcd::Stacked
     }
 
-    /// safe_remove of a member: the majority holds now and will hold without it, and somebody is left (I-Q1).
+    /// Invariant I-Q1: returns whether etcd has quorum both now and without this member, and keeps at least one voter.
     pub(crate) fn is_safe_without(&self, member: Option<&EtcdMember>) -> bool {
         let voter = member.filter(|m| !m.learner);
         let left = self.voters.saturating_sub(voter.is_some().into());
@@ -121,7 +122,8 @@ impl<'a> EtcdTerms<'a> {
         left >= 1 && self.healthy >= quorum(self.voters) && healthy >= quorum(left)
     }
 
-    /// safe_remove of a node; external etcd: another control-plane node is Active; opaque: never.
+    /// Returns whether the node can be removed safely. External etcd requires another Active control-plane node, and
+    /// opaque etcd never allows it.
     pub(crate) fn safe_remove(&self, node: &NodeView<'_>, cp: &[NodeView<'_>]) -> bool {
         match self.kind {
             Etcd::Stacked => self.is_safe_without(node.member),
@@ -130,14 +132,14 @@ impl<'a> EtcdTerms<'a> {
         }
     }
 
-    /// Every member but x's is healthy and none is a learner (voluntary removals only).
+    /// Returns whether all other members are healthy voters. Required only for planned removals.
     pub(crate) fn others_healthy(&self, node: &NodeView<'_>) -> bool {
         let own = node.member.map(|own| &own.member_id);
         let is_fine = |m: &&EtcdMember| m.healthy.is_true() || own == Some(&m.member_id);
         !self.is_stacked() || (self.no_learner() && self.members.iter().all(is_fine))
     }
 
-    /// No voter is removed while a learner is there (I-Q4).
+    /// Returns whether etcd has no learner, which removing a voter requires (invariant I-Q4).
     pub(crate) fn no_learner(&self) -> bool {
         self.learners == 0
     }
@@ -149,7 +151,7 @@ impl<'a> EtcdTerms<'a> {
     }
 }
 
-/// The node a member runs on: as the host says, else the node of its name.
+/// Returns a member's node: the one that the caller reports, or else the one with the member's name.
 pub(crate) fn member_node(m: &EtcdMember) -> Option<&str> {
     let name = Some(m.name.as_str()).filter(|name| !name.is_empty());
     m.node.as_deref().or(name)
@@ -161,7 +163,7 @@ pub(crate) fn is_other_active(node: &NodeView<'_>, cp: &[NodeView<'_>]) -> bool 
     others.any(|y| y.phase == Phase::Active)
 }
 
-/// What a node's phase depends on beside the node.
+/// The cluster and pool state that a node's phase depends on.
 pub(crate) struct NodeContext<'a> {
     pub(crate) cluster: &'a str,
     pub(crate) pool: &'a crate::PoolSpec,
@@ -171,7 +173,7 @@ pub(crate) struct NodeContext<'a> {
 }
 
 impl NodeContext<'_> {
-    /// Whether etcd has a say in this node's health.
+    /// Returns whether the node's health depends on its etcd member.
     pub(crate) fn etcd_counts(&self) -> bool {
         self.is_cp && self.etcd == Etcd::Stacked && self.view.is_fresh()
     }

@@ -1,12 +1,13 @@
-//! 3.5.2c What an observation proves. A source that was not read, is empty, or lacks half or more of what is known otherwise says nothing
-//! of what it lacks.
+//! Rule 3.5.2c: detects incomplete observations. A source is not trusted if it is unread, is empty, or lacks at least
+//! half of what other sources report.
 use crate::prelude::*;
 use crate::{ClusterSpec, Machine, MachineStatus, Node, Power};
 
 use crate::fleet::Seen;
 use crate::fleet::seen::is_free_status;
 
-/// M-3 Whether the node's pods may still run on its machine. They do not if it is off, was given away, or begins to erase itself.
+/// M-3: returns whether the node's pods may still run. They cannot if its machine is off, free, reassigned or erasing
+/// its disks.
 pub(crate) fn may_run(node: &Node, machine: Option<&Machine>) -> bool {
     let reports = node.ready.is_true();
     let Some(m) = machine else { return reports };
@@ -19,7 +20,7 @@ pub(crate) fn may_run(node: &Node, machine: Option<&Machine>) -> bool {
     is_its && m.power != Power::Off && !is_free_status(m.status) && !erases
 }
 
-/// What is observed.
+/// A source of observed state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Source {
     Machines,
@@ -37,33 +38,33 @@ impl Source {
     }
 }
 
-/// A source that proves nothing at present.
+/// A source that cannot be trusted at present.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Doubt {
     pub(crate) source: Source,
-    /// What is known otherwise; absent: the source was not read.
+    /// Number of objects that other sources report. `None` if this source was not read.
     pub(crate) known: Option<usize>,
     pub(crate) missing: usize,
 }
 
-/// What is known of a cluster by one source, and how much of it another lacks.
+/// Number of objects that one source reports, and how many of them another source lacks.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Known {
     pub(crate) all: usize,
     pub(crate) missing: usize,
-    /// The other source shows nothing at all.
+    /// Whether the other source is completely empty.
     pub(crate) is_empty: bool,
 }
 
 impl Known {
-    /// One alone may be gone; of more, half or all at once are not believed.
+    /// Returns whether the gap is implausible: the source is empty, or lacks at least two objects and at least half.
     fn is_doubtful(self) -> bool {
         let many = self.missing >= 2 && self.missing.saturating_mul(2) >= self.all;
         self.missing > 0 && (self.is_empty || many)
     }
 }
 
-/// Machines of the cluster that run, and how many of them no node is on.
+/// Counts the cluster's deployed machines, and those without a node.
 pub(crate) fn known_nodes<'m>(
     machines: &[&'m Machine],
     on_nodes: impl Fn(&'m Machine) -> bool,
@@ -81,7 +82,7 @@ pub(crate) fn known_nodes<'m>(
     known
 }
 
-/// What is not to be believed of this cluster, and whether an operator said that what is missing is gone: by resuming the cluster since.
+/// Returns the untrusted sources, and whether an operator has confirmed the gaps by resuming the cluster.
 pub(crate) fn doubts(
     seen: &Seen<'_>,
     spec: &ClusterSpec,

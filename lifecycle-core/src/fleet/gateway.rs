@@ -1,4 +1,4 @@
-//! 3.4 Gateway: whether it makes creates and deletes wait.
+//! Rule 3.4 for gateways: when a gateway delays the creation and deletion of its clusters.
 use crate::State;
 use crate::prelude::*;
 
@@ -6,7 +6,8 @@ use crate::fleet::capacity::{free_ips, is_free};
 use crate::fleet::etcd::View;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States, palette};
 
-/// Whether the gateway works: engine-managed, its view is Good and a node is Active; Palette-managed, as Palette says.
+/// Returns whether the gateway is healthy. An engine-managed gateway needs etcd quorum and an Active node. Palette
+/// reports the health of its own gateways.
 pub(crate) fn is_healthy(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
     if g.spec.managed_by.follows_cluster_api() {
         let seen = fleet.seen.observed.pcgs.get(g.id);
@@ -15,7 +16,7 @@ pub(crate) fn is_healthy(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
     g.etcd.view == View::Good && g.nodes().any(|node| node.phase == Phase::Active)
 }
 
-/// It works, nothing of it moves, and nothing can before it gets a machine: to wait is not to be busy.
+/// Returns whether the gateway is healthy, idle and only waiting for a machine, which does not count as busy.
 pub(crate) fn only_waits(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
     let stands = |node: &NodeView<'_>| node.phase == Phase::Active || node.is_over() || node.stuck;
     let memory = &fleet.seen.memory;
@@ -28,8 +29,10 @@ pub(crate) fn only_waits(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
     is_healthy(fleet, g) && g.pools.iter().all(waits)
 }
 
-/// Blocking: Installing, Upgrading, Resizing (if the policy says so), Deleting, or not healthy. While it waits for a cluster that is going,
-/// a gateway that is to be deleted has given nothing back, and serves that cluster: else each would wait for the other.
+/// Returns whether the gateway blocks its clusters: it is unhealthy, installing, upgrading, deleting or (by policy)
+/// resizing.
+///
+/// A deleting gateway still serves terminating clusters, because each would otherwise wait for the other.
 fn is_blocking(fleet: &Fleet<'_>, g: &Cluster<'_>, state: State, is_going: bool) -> bool {
     match state {
         State::Deleting if is_going && !g.is_palette => !is_healthy(fleet, g),
@@ -40,7 +43,7 @@ fn is_blocking(fleet: &Fleet<'_>, g: &Cluster<'_>, state: State, is_going: bool)
     }
 }
 
-/// The gateway that makes this cluster's create, delete or abort wait; a missing one does not.
+/// Returns the gateway that delays this cluster's creation, deletion or abort. An unknown gateway does not.
 pub(crate) fn blocker<'s>(
     fleet: &'s Fleet<'_>,
     states: &States,
@@ -61,10 +64,10 @@ pub(crate) fn blocker<'s>(
     blocks.then_some(id)
 }
 
-/// What keeps clusters waiting for a gateway.
+/// The reason why a gateway blocks its clusters.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Trouble {
-    /// Nothing will start behind it any more.
+    /// The gateway is deleted, so its clusters can never start.
     Deleted,
     Unwell,
     Busy,
@@ -96,7 +99,8 @@ pub(crate) fn trouble(fleet: &Fleet<'_>, states: &States, id: &str) -> Trouble {
     }
 }
 
-/// When the gateway's own change should be done, node after node at the median step times; nobody knows while one that served does not.
+/// Estimates when the gateway's own change finishes, from median step durations. Returns `None` while a provisioned
+/// gateway is unhealthy.
 pub(crate) fn done_ms(fleet: &Fleet<'_>, id: &str) -> Option<crate::Millis> {
     let gateway = fleet.find(id).filter(|g| g.is_pcg && !g.is_palette)?;
     if gateway.provisioned_ms.is_some() && !is_healthy(fleet, gateway) {
@@ -106,7 +110,7 @@ pub(crate) fn done_ms(fleet: &Fleet<'_>, id: &str) -> Option<crate::Millis> {
     pools.filter_map(|p| p.eta(&fleet.seen)).max()
 }
 
-/// A gateway is deleted only when every cluster that names it is Deleted.
+/// Returns the undeleted clusters that use the gateway, which block its deletion.
 pub(crate) fn users_left<'s, 'a>(
     fleet: &'s Fleet<'a>,
     states: &States,

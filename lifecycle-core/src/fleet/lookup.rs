@@ -1,11 +1,11 @@
-//! Looking things up by id, and sorting them by cluster, without comparing more text than must be.
+//! Lookups by ID and grouping by cluster, with few string comparisons.
 use core::cmp::Ordering;
 
 use serde::Serialize;
 
 use crate::prelude::*;
 
-/// Sorts; what is equal twice, by its JSON, so that the input's order never matters.
+/// Sorts a list and breaks ties by JSON text, so that the input order never matters.
 pub(crate) fn in_order<T: Serialize>(list: &mut [T], by: impl Fn(&T, &T) -> Ordering) {
     if list.is_sorted_by(|a, b| by(a, b).is_lt()) {
         return;
@@ -18,7 +18,7 @@ pub(crate) fn in_order<T: Serialize>(list: &mut [T], by: impl Fn(&T, &T) -> Orde
     }
 }
 
-/// The first eight bytes, as a number of the same order.
+/// Returns the first eight bytes of an ID as an integer with the same ordering.
 pub(crate) fn beginning(id: &str) -> u64 {
     let mut head = [0; 8];
     let n = id.len().min(head.len());
@@ -26,7 +26,7 @@ pub(crate) fn beginning(id: &str) -> u64 {
     u64::from_be_bytes(head)
 }
 
-/// Ids in ascending order, each once. MAAS's own fit into their beginnings in whole, so that looking one up stays within one list of numbers.
+/// A sorted index of unique IDs. MAAS system IDs fit in the eight-byte prefix, so their lookup compares only integers.
 pub(crate) struct Ids<'a> {
     beginnings: Vec<u64>,
     ids: Vec<&'a str>,
@@ -37,13 +37,13 @@ impl<'a> Ids<'a> {
         Self::of_beginnings(ascending.map(|id| (beginning(id), id)))
     }
 
-    /// The same with the [`beginning`] of each.
+    /// Builds the index from IDs whose [`beginning`] is already computed.
     pub(crate) fn of_beginnings(ascending: impl Iterator<Item = (u64, &'a str)>) -> Self {
         let (beginnings, ids) = ascending.unzip();
         Self { beginnings, ids }
     }
 
-    /// Which one it is.
+    /// Returns the index of `id`.
     pub(crate) fn find(&self, id: &str) -> Option<usize> {
         let key = beginning(id);
         let from = self.beginnings.partition_point(|k| *k < key);
@@ -55,7 +55,7 @@ impl<'a> Ids<'a> {
         Some(from + alike.binary_search(&id).ok()?)
     }
 
-    /// The same, looked for first where it is likely to be.
+    /// Like `find`, but tries index `at` first.
     pub(crate) fn find_near(&self, at: usize, id: &str) -> Option<usize> {
         if self.is_at(at, beginning(id), id) {
             Some(at)
@@ -71,7 +71,7 @@ impl<'a> Ids<'a> {
         *b == beginning && known.len() == id.len() && (id.len() <= 8 || *known == id)
     }
 
-    /// For each of these ids what belongs to it, in the list's order; and what belongs to none of them.
+    /// Groups the items by ID, preserving their order. Also returns the items that match no ID.
     pub(crate) fn share_out<'t, T>(
         &self,
         list: &[&'t T],

@@ -1,14 +1,14 @@
-//! What is there, and what follows from it without any rule: clusters and gateways with their pools, nodes, machines and etcd, in an order that does not depend
-//! on the input's.
+//! An indexed view of the world for the rules: clusters and gateways with their pools, nodes, machines and etcd. Its
+//! order does not depend on the order of the input.
 //!
-//! | Files | What they hold |
+//! | Files | Contents |
 //! |---|---|
-//! | `cluster`, `pool`, `node`, `etcd` | the parts, with their terms |
-//! | `phase`, `state`, `gateway`, `remediation`, `returning`, `palette` | where each of them stands |
-//! | `capacity`, `supply` | machines and addresses that are free, or will be |
-//! | `evidence` | what an observation proves |
-//! | `clock` | a time that never goes back |
-//! | `seen`, `assembly`, `lookup` | how all of it is put together |
+//! | `cluster`, `pool`, `node`, `etcd` | The views and their derived counts |
+//! | `phase`, `state`, `gateway`, `remediation`, `returning`, `palette` | Derived phases and states |
+//! | `capacity`, `supply` | Machines and addresses that are or will become free |
+//! | `evidence` | Detection of incomplete observations |
+//! | `clock` | The monotonic clock for force deletes |
+//! | `seen`, `assembly`, `lookup` | Indexing and construction of the views |
 pub(crate) mod assembly;
 pub(crate) mod capacity;
 pub(crate) mod clock;
@@ -44,7 +44,7 @@ use crate::fleet::lookup::{Ids, beginning, in_order};
 use crate::fleet::seen::twice_listed;
 use crate::fleet::supply::Supply;
 
-/// Specifications that the engine makes up: gateways as clusters, and pools that only nodes still know.
+/// Specs that the engine synthesizes: gateways as clusters, and size-0 pools for nodes whose pool was removed.
 pub(crate) struct MadeUp {
     gateways: Vec<ClusterSpec>,
     pools: Vec<(Id, PoolSpec)>,
@@ -79,7 +79,7 @@ impl MadeUp {
     }
 }
 
-/// A gateway is planned as a cluster of its one pool.
+/// Converts a gateway to a cluster with only a control-plane pool.
 pub(crate) fn gateway_as_cluster(g: &PcgSpec) -> ClusterSpec {
     let mut cluster = ClusterSpec::new(g.id.clone())
         .control_plane(g.pool.clone())
@@ -91,13 +91,13 @@ pub(crate) fn gateway_as_cluster(g: &PcgSpec) -> ClusterSpec {
     cluster
 }
 
-/// Everything, indexed.
+/// All clusters and gateways, indexed for the rules.
 pub(crate) struct Fleet<'a> {
     pub(crate) seen: Seen<'a>,
-    /// By id; clusters and gateways share one name space.
+    /// Clusters and gateways, sorted by ID.
     pub(crate) clusters: Vec<Cluster<'a>>,
     pub(crate) ids: Ids<'a>,
-    /// One pool of each kind.
+    /// One representative for each kind of pool. Pools of one kind have the same machine constraints.
     pub(crate) kinds: Vec<&'a PoolSpec>,
     pub(crate) supply: Supply,
     pub(crate) diagnostics: Vec<Diagnostic>,
@@ -107,7 +107,7 @@ fn owner(m: &Machine) -> &str {
     m.owner.as_ref().map_or("", |o| &o.cluster)
 }
 
-/// Tells each pool its number and its kind; one pool of each kind is returned.
+/// Assigns each pool its number and kind, and returns one pool of each kind.
 fn mark_pools<'a>(clusters: &mut [Cluster<'a>]) -> Vec<&'a PoolSpec> {
     let mut known = BTreeMap::new();
     let mut kinds = Vec::new();
@@ -195,7 +195,7 @@ impl<'a> Fleet<'a> {
         }
     }
 
-    /// Clusters and gateways that are meant, in the order of requests.
+    /// Returns the clusters and gateways that match the predicate, in request order.
     pub(crate) fn by_request(&self, is_meant: impl Fn(&Cluster<'a>) -> bool) -> Vec<&Cluster<'a>> {
         let mut list: Vec<_> = self.clusters.iter().filter(|c| is_meant(c)).collect();
         list.sort_by_key(|c| (c.spec.requested_ms, c.id));
@@ -206,19 +206,19 @@ impl<'a> Fleet<'a> {
         self.ids.find(id).map(|i| &self.clusters[i])
     }
 
-    /// The pool that a machine of ours is one of.
+    /// Returns the spec of the pool that owns the machine.
     pub(crate) fn pool_of(&self, m: &Machine) -> Option<&'a PoolSpec> {
         let owner = m.owner.as_ref()?;
         self.find(&owner.cluster)?.spec.pool(owner.pool.as_deref()?)
     }
 
-    /// How it is given back.
+    /// Returns the erase mode of the machine's pool.
     pub(crate) fn erase_of(&self, m: &Machine) -> Erase {
         self.pool_of(m).map(|p| p.erase).unwrap_or_default()
     }
 }
 
-/// Clusters and gateways by id. Duplicates keep one that does not depend on the input's order: the earliest request, then the least JSON.
+/// Returns the specs sorted by ID. Among duplicates, keeps the earliest request and then the smallest JSON text.
 fn specs<'a>(
     world: &'a World,
     made_up: &'a MadeUp,
@@ -242,7 +242,7 @@ fn specs<'a>(
     specs
 }
 
-/// The nodes by id; of two with one id the first in time.
+/// Sorts nodes by ID. Among duplicates, keeps the oldest.
 fn one_of_each(nodes: &mut Vec<&Node>, cluster: &str, diagnostics: &mut Vec<Diagnostic>) {
     if !nodes.is_sorted_by(|a, b| a.id < b.id) {
         in_order(nodes, |a, b| {
@@ -259,7 +259,7 @@ fn say_twice(kind: &str, id: String, diagnostics: &mut Vec<Diagnostic>) -> bool 
     true
 }
 
-/// Whether the record is that of an earlier cluster of this name: one that was deleted, while nobody has asked this one to go.
+/// Returns whether the record belongs to an earlier, deleted cluster of this name.
 fn is_of_another(record: &ClusterObs, spec: &ClusterSpec) -> bool {
     let moments = [
         record.requested_ms,

@@ -1,4 +1,4 @@
-//! A node with everything that is derived from the observation.
+//! The rules' view of a node.
 use serde::Serialize;
 
 use crate::model::json_name;
@@ -7,7 +7,7 @@ use crate::{Drain, DrainBy, EtcdMember, Machine, MachineStatus, Millis, Node, Po
 
 use crate::fleet::Seen;
 
-/// Where a node is in its life; the first that matches.
+/// A node's lifecycle phase. The first phase that matches applies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Phase {
@@ -28,7 +28,7 @@ pub(crate) enum Phase {
 }
 
 impl Phase {
-    /// Is or becomes a node.
+    /// Returns whether the node exists or is being created, and is not being released.
     pub(crate) const fn is_live(self) -> bool {
         !matches!(
             self,
@@ -36,12 +36,12 @@ impl Phase {
         )
     }
 
-    /// Live and not on its way out.
+    /// Returns whether the node is live and not being drained.
     pub(crate) const fn is_staying(self) -> bool {
         self.is_live() && !matches!(self, Self::Draining | Self::Drained)
     }
 
-    /// Being created.
+    /// Returns whether the node is being created.
     pub(crate) const fn is_creating(self) -> bool {
         matches!(
             self,
@@ -49,17 +49,17 @@ impl Phase {
         )
     }
 
-    /// Being drained by the engine.
+    /// Returns whether the engine is draining or has drained the node.
     pub(crate) const fn is_draining(self) -> bool {
         matches!(self, Self::Draining | Self::Drained)
     }
 
-    /// It has joined, and is not well.
+    /// Returns whether the node has joined and is unhealthy.
     pub(crate) const fn is_unwell(self) -> bool {
         matches!(self, Self::Suspect | Self::Recovering)
     }
 
-    /// What a node of this phase is: `cp-1 is being deployed`.
+    /// Describes the phase for messages, as in "cp-1 is being deployed".
     pub(crate) const fn in_words(self) -> &'static str {
         match self {
             Self::Planned => "being allocated",
@@ -81,14 +81,14 @@ impl Phase {
     }
 }
 
-/// Why a node is left alone, and what gives it back.
+/// An override that stops the engine from changing a node.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LeftAlone<'a> {
-    /// What it is: `cordoned`.
+    /// Description of the override, such as `cordoned`.
     pub(crate) why: &'a str,
-    /// What to do to end it.
+    /// The operator action that ends the override.
     pub(crate) back: &'static str,
-    /// It still takes work.
+    /// Whether the node still runs workloads.
     pub(crate) serves: bool,
 }
 
@@ -98,13 +98,13 @@ impl<'a> LeftAlone<'a> {
     }
 }
 
-/// A node with everything that is derived from the observation.
+/// An observed node with its derived phase, health and revision status.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodeView<'a> {
     pub(crate) id: &'a str,
-    /// Absent for a Planned node.
+    /// The observed node. `None` for a Planned node.
     pub(crate) observed: Option<&'a Node>,
-    /// Its machine, if it is ours.
+    /// The node's machine, if it is still allocated to the node.
     pub(crate) machine: Option<&'a Machine>,
     pub(crate) created_ms: Millis,
     pub(crate) joined_ms: Option<Millis>,
@@ -112,26 +112,27 @@ pub(crate) struct NodeView<'a> {
     pub(crate) drain_ms: Option<Millis>,
     pub(crate) member: Option<&'a EtcdMember>,
     pub(crate) phase: Phase,
-    /// Since when it is not well.
+    /// Time since which the node has been unhealthy.
     pub(crate) suspect_ms: Option<Millis>,
     pub(crate) unhealthy: bool,
     pub(crate) settled: bool,
-    /// An operator or its host has taken it over: no rule changes it.
+    /// An override by an operator or the caller. No rule changes such a node.
     pub(crate) left_alone: Option<LeftAlone<'a>>,
-    /// It is to be emptied for a maintenance that was asked for.
+    /// Whether a requested maintenance covers the node's machine.
     pub(crate) is_called_for: bool,
-    /// Somebody has confirmed that it is off.
+    /// Whether an operator has confirmed that the node is powered off.
     pub(crate) is_off: bool,
-    /// It was made from the pool's target.
+    /// Whether the node has the pool's target revision.
     pub(crate) at_target: bool,
     pub(crate) up_to_date: bool,
     pub(crate) outdated: bool,
     pub(crate) avail: bool,
-    /// An action on it is pending: it gets no other.
+    /// Whether the node has a pending action, in which case it gets no other action.
     pub(crate) pending: bool,
-    /// Its Deploy is pending: as good as being deployed, so that a slow call is not taken for a failed node.
+    /// Whether a `Deploy` is pending. The node then counts as deploying, so that a slow call is not mistaken for a
+    /// failure.
     pub(crate) deploys: bool,
-    /// Its machine does not come back in time.
+    /// Whether the release of the node's machine has failed or is overdue.
     pub(crate) stuck: bool,
 }
 
@@ -143,7 +144,8 @@ impl<'a> NodeView<'a> {
             .unwrap_or("")
     }
 
-    /// In one of these zones, if any are asked for: now, or when it was made, for MAAS may call the zone otherwise by now.
+    /// Returns whether the node is in one of these zones, or the list is empty. Its original zone name also counts,
+    /// because MAAS zones can be renamed.
     pub(crate) fn is_in(&self, zones: &[String]) -> bool {
         let made_in = self.observed.and_then(|n| n.zone.as_deref());
         let is_it = |zone: &String| zone == self.zone() || made_in == Some(zone);
@@ -158,18 +160,18 @@ impl<'a> NodeView<'a> {
         self.joined_ms.is_some()
     }
 
-    /// Whether it serves the control plane's endpoint, where there is one to manage.
+    /// Returns whether the node is attached to the control-plane endpoint, if the caller manages one.
     pub(crate) fn is_attached(&self) -> Option<bool> {
         self.observed?.endpoint_attached
     }
 
-    /// Why it is not ready, if its host looks after that.
+    /// Returns the caller's reason why the node is not ready.
     pub(crate) fn unready(&self) -> Option<&'a str> {
         let node = self.observed.filter(|n| !n.ready.is_true())?;
         node.unready.as_deref()
     }
 
-    /// Why its host has given it up, while it is new.
+    /// Returns the caller's reason why a new node has failed.
     pub(crate) fn failed(&self) -> Option<&'a str> {
         self.observed
             .filter(|_| !self.is_joined())?
@@ -177,13 +179,13 @@ impl<'a> NodeView<'a> {
             .as_deref()
     }
 
-    /// Why it has to go, whatever it was made from. A new node is finished first.
+    /// Returns the caller's reason to replace the node. It applies only after the node has joined.
     pub(crate) fn must_go(&self) -> Option<&'a str> {
         let node = self.observed.filter(|_| self.is_joined())?;
         node.must_go.as_deref()
     }
 
-    /// What it was made from, as far as that is known.
+    /// Returns the node's revision, if known.
     pub(crate) fn revision(&self) -> Option<&'a str> {
         self.observed?.revision.as_deref()
     }
@@ -192,27 +194,27 @@ impl<'a> NodeView<'a> {
         self.machine.map(|m| m.system_id.as_str())
     }
 
-    /// Neither Kubernetes nor a machine shows it any more: there is nothing left to do.
+    /// Returns whether the node has neither a Node object nor a machine, so nothing is left to do.
     pub(crate) fn is_over(&self) -> bool {
         self.phase == Phase::Gone && self.observed.is_some_and(|n| !n.object)
     }
 
-    /// v(x): a voter that is counted as healthy.
+    /// Returns whether the node's etcd member is a healthy voter.
     pub(crate) fn is_healthy_voter(&self) -> bool {
         self.member.is_some_and(EtcdMember::is_healthy_voter)
     }
 
-    /// It is left alone and takes no work: absent on purpose.
+    /// Returns whether an override has deliberately taken the node out of service.
     pub(crate) fn is_absent(&self) -> bool {
         self.left_alone.is_some_and(|left_alone| !left_alone.serves)
     }
 
-    /// Whether it can be known what its machine does: else the engine is more patient, never less.
+    /// Returns whether the power state of the node's machine is known. If it is not, the engine waits longer.
     pub(crate) fn answers(&self) -> bool {
         self.is_off || (self.machine).is_none_or(|m| matches!(m.power, Power::On | Power::Off))
     }
 
-    /// When it has not been well for so long that it is taken for lost; never, if its host looks after that.
+    /// Returns when an unhealthy node's grace period ends, or `None` if the caller manages its health.
     pub(crate) fn patience_ends(&self, seen: &Seen<'_>) -> Option<Millis> {
         if self.unready().is_some() {
             return None;
@@ -234,7 +236,8 @@ impl<'a> NodeView<'a> {
     }
 }
 
-/// A control-plane node that may be a member soon: given up ones too, while their machine has not been given back.
+/// Returns whether a control-plane node may still become an etcd member. This includes failed nodes whose machines are
+/// not released yet.
 pub(crate) fn may_found(node: &NodeView<'_>) -> bool {
     let at_work =
         |m: &Machine| matches!(m.status, MachineStatus::Deploying | MachineStatus::Deployed);
@@ -243,12 +246,12 @@ pub(crate) fn may_found(node: &NodeView<'_>) -> bool {
             && node.machine.is_some_and(at_work)
 }
 
-/// All nodes of a slice that satisfy a predicate, as a count.
+/// Counts the nodes that match a predicate.
 pub(crate) fn count(nodes: &[NodeView<'_>], p: impl Fn(&NodeView<'_>) -> bool) -> u32 {
     u32::try_from(nodes.iter().filter(|node| p(node)).count()).unwrap_or(u32::MAX)
 }
 
-/// The nodes that satisfy a predicate, by reference.
+/// Returns the nodes that match a predicate.
 pub(crate) fn pick<'n, 'a>(
     nodes: &'n [NodeView<'a>],
     p: impl Fn(&NodeView<'a>) -> bool,

@@ -1,10 +1,10 @@
-//! 3.4 Palette-managed clusters and gateways: watched, never worked on.
+//! Rule 3.4 for Palette-managed clusters and gateways: derives their states from what Palette reports.
 use crate::{ClusterObs, PcgObs, PoolSpec, State};
 
 use crate::fleet::pool::Target;
 use crate::fleet::{Cluster, NodeView, Phase, Seen};
 
-/// A node as Palette shows it: there is no machine and perhaps no revision to go by.
+/// Derives a node's phase from Palette's data, which has no machine and may have no revision.
 pub(crate) fn derive(
     seen: &Seen<'_>,
     obs: &ClusterObs,
@@ -36,7 +36,7 @@ pub(crate) fn derive(
     }
 }
 
-/// Palette's word for a cluster's state; Error and Unknown keep what its record shows.
+/// Converts Palette's cluster state. For an error or unknown state, derives the state from the record's timestamps.
 pub(crate) fn cluster_state(cluster: &Cluster<'_>) -> State {
     let Some(word) = cluster.record.state.as_deref() else {
         let is_asked_to_go =
@@ -79,7 +79,7 @@ fn last_known(cluster: &Cluster<'_>) -> State {
     }
 }
 
-/// Palette's word for a gateway's state.
+/// Converts Palette's gateway state.
 pub(crate) fn gateway_word(obs: Option<&PcgObs>, is_asked_to_go: bool) -> State {
     let word = obs
         .and_then(|o| o.state.as_deref())

@@ -1,4 +1,4 @@
-//! 3.4 Node: the phase, derived from the observation at every call, never stored.
+//! Rule 3.4 for nodes: derives the phase from the observation in every decision. Phases are never stored.
 use crate::{
     ClusterSpec, DrainBy, DrainState, Etcd, MachineStatus, Maintenance, Millis, OnDrainDeadline,
     Planner, PoolSpec, ms_of,
@@ -9,7 +9,7 @@ use crate::fleet::node::LeftAlone;
 use crate::fleet::remediation;
 use crate::fleet::{NodeView, Phase, Seen};
 
-/// The step after which a creation has failed: deadlines add up from the allocation.
+/// Returns the time at which a new node in this phase counts as failed. The step deadlines add up from its allocation.
 pub(crate) fn creation_deadline(seen: &Seen<'_>, created_ms: Millis, phase: Phase) -> Millis {
     let t = &seen.policy.timings;
     let mut s = t.allocate.deadline_s;
@@ -23,7 +23,7 @@ pub(crate) fn creation_deadline(seen: &Seen<'_>, created_ms: Millis, phase: Phas
     created_ms.saturating_add(ms_of(s))
 }
 
-/// Derives phase and health; `x` has its identity, machine, member and drain already.
+/// Derives a node's phase and health. `view` must already have its identity, machine, etcd member and drain.
 pub(crate) fn derive(snapshot: &Seen<'_>, c: &NodeContext<'_>, view: &mut NodeView<'_>) {
     let Some(node) = view.observed else {
         view.phase = Phase::Planned;
@@ -103,7 +103,7 @@ fn phase(
     at_rest
 }
 
-/// The engine's drain has ended: no pod is left, or the pool lets its deadline decide.
+/// Returns whether the engine's drain has finished, or has passed its deadline with `on_drain_deadline: force`.
 fn is_drained(seen: &Seen<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> bool {
     let may_force = pool.on_drain_deadline == OnDrainDeadline::Force;
     let is_late = |t: Millis| seen.now.saturating_sub(t) >= ms_of(pool.drain_deadline_s);
@@ -111,7 +111,8 @@ fn is_drained(seen: &Seen<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> bool {
         || (may_force && node.drain_ms.is_some_and(is_late))
 }
 
-/// How long the pods get to leave: of a node that failed for good they are down already, if its machine tells so.
+/// Returns the drain deadline in seconds. It is short for an unhealthy node with a known power state, whose pods are
+/// already down.
 pub(crate) fn drain_s(seen: &Seen<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> u32 {
     if node.unhealthy && node.answers() {
         seen.policy.bad_drain_s
@@ -120,7 +121,8 @@ pub(crate) fn drain_s(seen: &Seen<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> 
     }
 }
 
-/// 3.5.1 What an operator did to a node, or why its host keeps it, read off the node and its machine. The engine's own drain cordons too.
+/// Rule 3.5.1: returns any override by an operator or the caller. A cordon from the engine's own drain is not an
+/// override.
 pub(crate) fn left_alone<'a>(
     seen: &Seen<'_>,
     cluster: &ClusterSpec,

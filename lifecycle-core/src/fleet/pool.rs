@@ -1,4 +1,4 @@
-//! 3.5.1 Terms of a pool.
+//! Rule 3.5.1: the rules' view of a pool, with its counts and limits.
 use crate::fleet::etcd::NodeContext;
 use crate::fleet::node::{count, pick};
 use crate::fleet::returning::total_gb;
@@ -9,34 +9,34 @@ use crate::{
     RolloutMemory, StepTime, Strategy, Timings, Version, ms_of, p50_s,
 };
 
-/// Who goes first of those that may go: the smallest.
+/// Sort key for the removal order. The smallest value goes first.
 pub(crate) type Turn = (bool, u32);
 
-/// The turn, and whether the node is well and up to date.
+/// Extended sort key: the turn, whether the node is healthy, and whether it is up to date.
 pub(crate) type Class = (Turn, bool, bool);
 
-/// A pool with its terms.
+/// A pool with its nodes, counts and limits.
 pub(crate) struct Pool<'a> {
     pub(crate) spec: &'a PoolSpec,
-    /// "cluster/pool": its name in memory and explanations.
+    /// The pool's `cluster/pool` key in memory and in explanations.
     pub(crate) key: String,
     pub(crate) is_cp: bool,
-    /// Its place among all pools of the fleet.
+    /// Index of the pool among all pools in the fleet.
     pub(crate) number: usize,
-    /// Pools of one kind ask the same of a machine: an index into the fleet's kinds.
+    /// Index into the fleet's `kinds`. Pools of one kind have the same machine constraints.
     pub(crate) kind: usize,
-    /// By node id.
+    /// The pool's nodes, sorted by ID.
     pub(crate) nodes: Vec<NodeView<'a>>,
     pub(crate) target: Option<Target<'a>>,
-    /// R.
+    /// Desired number of nodes.
     pub(crate) size: u32,
-    /// S.
+    /// Maximum number of extra nodes during a rolling update.
     pub(crate) surge: u32,
-    /// U.
+    /// Maximum number of unavailable nodes during a rolling update.
     pub(crate) unavailable: u32,
-    /// Fewest nodes that must stay available. What an operator has taken out of service uses up what may be missing, and no more.
+    /// Minimum number of available nodes. Out-of-service nodes count against `unavailable`.
     pub(crate) floor: u32,
-    /// Nodes that an operator has taken out of service.
+    /// Number of nodes that an operator has taken out of service.
     pub(crate) absent: u32,
     pub(crate) live: u32,
     pub(crate) staying: u32,
@@ -46,13 +46,13 @@ pub(crate) struct Pool<'a> {
     pub(crate) creating: u32,
     pub(crate) draining: u32,
     pub(crate) active: u32,
-    /// Live, joined and up to date.
+    /// Number of nodes that are live, joined and up to date.
     pub(crate) up_to_date: u32,
-    /// Staying, joined and up to date, or left as they are.
+    /// Number of joined nodes that are not being drained and need no replacement.
     pub(crate) as_desired: u32,
-    /// Until when no voluntary drain is started after a cancelled one.
+    /// Time until which planned drains wait after a cancelled drain.
     pub(crate) hold_off_ms: Option<Millis>,
-    /// The pool has been complete with this many nodes.
+    /// The size at which the pool was last complete.
     pub(crate) reached: Option<u32>,
 }
 
@@ -133,33 +133,33 @@ impl<'a> Pool<'a> {
         }
     }
 
-    /// More nodes than wanted, those left out that an operator has taken out of service: what works does not go in their place.
+    /// Returns whether the pool has more nodes than its size, excluding out-of-service nodes.
     pub(crate) const fn has_surplus(&self) -> bool {
         self.live - self.absent > self.size
     }
 
-    /// None of its nodes comes, goes or is unwell.
+    /// Returns whether no node is being created, being removed or unhealthy.
     pub(crate) fn is_calm(&self) -> bool {
         let calm = |node: &NodeView<'_>| node.phase == Phase::Active || node.is_over();
         self.nodes.iter().all(calm)
     }
 
-    /// One of its nodes has to go, whatever it was made from.
+    /// Returns whether the caller has marked one of the nodes for replacement.
     pub(crate) fn must_go(&self) -> bool {
         self.outdated > 0 && self.nodes.iter().any(|node| node.must_go().is_some())
     }
 
-    /// At size, and every node is Active.
+    /// Returns whether the pool is at its size and every node is Active.
     pub(crate) fn is_complete(&self) -> bool {
         self.live == self.size && self.active == self.live
     }
 
-    /// Not at size, or a node comes or goes.
+    /// Returns whether the pool is not at its size, or a node is being created or drained.
     pub(crate) fn is_moving(&self) -> bool {
         self.live != self.size || self.creating > 0 || self.draining > 0
     }
 
-    /// Something of it is not as desired, or still under way.
+    /// Returns whether the pool has any pending change, including outdated nodes and in-place updates.
     pub(crate) fn is_changing(&self) -> bool {
         let wanted = &self.spec.inplace_revision;
         let differs = |node: &NodeView<'_>| {
@@ -170,28 +170,28 @@ impl<'a> Pool<'a> {
         self.outdated > 0 || self.is_moving() || in_place()
     }
 
-    /// Most nodes and machines at a time: size plus the larger of surge and unavailable.
+    /// Returns the machine limit: the size plus the larger of `surge` and `unavailable`.
     pub(crate) fn ceiling(&self) -> u32 {
         self.size.saturating_add(self.surge.max(self.unavailable))
     }
 
-    /// Most live nodes: size plus surge.
+    /// Returns the maximum number of live nodes: the size plus `surge`.
     pub(crate) fn most(&self) -> u32 {
         self.size.saturating_add(self.surge)
     }
 
-    /// Nodes that stay at most: its size, plus the surge while something is outdated.
+    /// Returns how many nodes the pool may keep: its size, plus `surge` while nodes are outdated.
     pub(crate) fn size_while_rolling(&self) -> u32 {
         let surge = if self.outdated > 0 { self.surge } else { 0 };
         self.size.saturating_add(surge)
     }
 
-    /// A surplus node, x counted as staying: more would stay than may.
+    /// Returns whether the pool would have a surplus if `node` were kept.
     pub(crate) fn surplus_with(&self, node: &NodeView<'_>) -> bool {
         self.staying + u32::from(!node.phase.is_staying()) > self.size_while_rolling()
     }
 
-    /// The versions of the nodes that have joined, as far as they are known.
+    /// Iterates over the known Kubernetes versions of the joined nodes.
     pub(crate) fn versions(&self) -> impl Iterator<Item = Version> {
         self.nodes
             .iter()
@@ -199,7 +199,7 @@ impl<'a> Pool<'a> {
             .filter_map(|node| node.observed.and_then(|n| n.k8s_version))
     }
 
-    /// Its nodes of one phase.
+    /// Iterates over the nodes in one phase.
     pub(crate) fn in_phase(&self, phase: Phase) -> impl Iterator<Item = &NodeView<'a>> {
         self.nodes.iter().filter(move |node| node.phase == phase)
     }
@@ -209,12 +209,12 @@ impl<'a> Pool<'a> {
         self.nodes.get(at)
     }
 
-    /// Nodes that are there and as desired.
+    /// Returns the number of nodes in the desired state, at most the pool's size.
     pub(crate) fn done(&self) -> u32 {
         self.as_desired.min(self.size)
     }
 
-    /// When it should be as desired, if it is not: node after node at the median step times.
+    /// Estimates when the pool reaches its desired state, from median step durations. Returns `None` if it already has.
     pub(crate) fn eta(&self, seen: &Seen<'_>) -> Option<Millis> {
         let left = self.size - self.done();
         if left == 0 {
@@ -237,7 +237,7 @@ impl<'a> Pool<'a> {
         Some(seen.now.saturating_add(ms_of(s)))
     }
 
-    /// How long one of its machines takes to be erased: the one with the largest disks.
+    /// Returns the erase time of the pool's machine with the most storage.
     pub(crate) fn erase_time(&self, t: &Timings) -> StepTime {
         // Only then its size counts.
         let is_slow = self.spec.erase == Erase::Secure;
@@ -246,18 +246,18 @@ impl<'a> Pool<'a> {
         t.erase(self.spec.erase, total_gb.unwrap_or(0))
     }
 
-    /// Below size counts as mending up to the size last reached, beyond it as growing.
+    /// Returns the size last reached. Creating nodes up to this size is a refill, and beyond it is growth.
     pub(crate) fn reached_size(&self) -> u32 {
         self.reached.map_or(self.size, |r| r.min(self.size))
     }
 
-    /// Where the node stands.
+    /// Returns the node's failure domain.
     pub(crate) fn place_of(&self, node: &NodeView<'a>) -> Place<'a> {
         node.machine
             .map_or((node.zone(), None), |m| self.spec.place(m))
     }
 
-    /// Nodes that stay, for balancing: by zone, and by the finer places where there are any.
+    /// Counts the nodes that are not being removed, per zone and per failure domain within a zone.
     pub(crate) fn load(&self) -> BTreeMap<Place<'a>, u32> {
         let mut load = BTreeMap::new();
         for node in self.nodes.iter().filter(|node| node.phase.is_staying()) {
@@ -270,12 +270,12 @@ impl<'a> Pool<'a> {
         load
     }
 
-    /// Nodes that are replaced at a time.
+    /// Returns the maximum number of nodes that are replaced at the same time.
     pub(crate) fn parallel(&self) -> u32 {
         self.spec.max_parallel.max(1)
     }
 
-    /// The first of [`victims`](Self::victims).
+    /// Returns the first of [`victims`](Self::victims).
     pub(crate) fn first_victim(
         &self,
         eligible: impl Fn(&NodeView<'a>) -> bool,
@@ -284,12 +284,13 @@ impl<'a> Pool<'a> {
         victims.first().copied()
     }
 
-    /// 3.5.1 victim order: unhealthy, outdated, fullest zone, (CP) non-leader, oldest, id; what an operator has his hand on is left out.
+    /// Returns the removable nodes in order: unhealthy, outdated, fullest zone, not the etcd leader, oldest, then ID.
+    /// Nodes with an override are excluded.
     pub(crate) fn victims(&self, eligible: impl Fn(&NodeView<'a>) -> bool) -> Vec<&NodeView<'a>> {
         self.first_victims(usize::MAX, &eligible, &|_| Turn::default())
     }
 
-    /// The first `n` of them, above all in the order of their `turn`.
+    /// Returns the first `n` removable nodes, sorted by `turn` before the usual order.
     pub(crate) fn first_victims(
         &self,
         n: usize,
@@ -316,7 +317,8 @@ impl<'a> Pool<'a> {
         list
     }
 
-    /// Of each class, in its order: nodes of the fullest place first, each judged by what is left when those before it are gone.
+    /// Sorts each class so that nodes in the fullest failure domain come first, assuming that the preceding nodes are
+    /// already removed.
     pub(crate) fn fullest_first<'p>(
         &self,
         list: Vec<(Class, &'p NodeView<'a>)>,
@@ -339,7 +341,7 @@ impl<'a> Pool<'a> {
     }
 }
 
-/// 3.5.1 target: what a pool's nodes should be; absent while nothing is approved.
+/// Returns the pool's target revision and version, or `None` if none is approved.
 pub(crate) fn target<'a>(cluster: &ClusterSpec, pool: &'a PoolSpec) -> Option<Target<'a>> {
     let (revision, version) = if cluster.repave == Repave::Approved {
         (pool.revision.as_str(), pool.k8s_version)
@@ -350,14 +352,15 @@ pub(crate) fn target<'a>(cluster: &ClusterSpec, pool: &'a PoolSpec) -> Option<Ta
     Some(Target { revision, version })
 }
 
-/// What a pool's nodes should be.
+/// The revision and Kubernetes version that a pool's nodes should have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Target<'a> {
     pub(crate) revision: &'a str,
     pub(crate) version: Option<crate::Version>,
 }
 
-/// 3.5.1 up_to_date and outdated; a node without a revision is taken to be at target (3.4 judges Palette's otherwise). One that has to go is as good as outdated.
+/// Sets a node's `at_target`, `up_to_date` and `outdated` flags. A node without a revision is up to date, and a node
+/// with `must_go` is outdated.
 pub(crate) fn mark_revision(node: &mut NodeView<'_>, pool: &PoolSpec, target: Option<Target<'_>>) {
     let (revision, must_go) = (node.revision(), node.must_go().is_some());
     node.at_target = !must_go && target.is_some_and(|t| revision == Some(t.revision));
@@ -367,19 +370,19 @@ pub(crate) fn mark_revision(node: &mut NodeView<'_>, pool: &PoolSpec, target: Op
     node.outdated = node.is_joined() && !node.up_to_date && may_go;
 }
 
-/// Whether the pool may work below its size when Expand First finds no spare.
+/// Returns whether the pool may use Contract First if Expand First has no spare machine.
 pub(crate) fn falls_back(pool: &PoolSpec) -> bool {
     pool.on_no_spare == OnNoSpare::FallbackContract
 }
 
-/// Whether it was suspended by the end of the last decision.
+/// Returns whether the pool's rollout was suspended at the end of the previous decision.
 pub(crate) fn was_suspended(fleet: &Fleet<'_>, pool: &Pool<'_>) -> bool {
     let mem = fleet.seen.memory.pools.get(&pool.key);
     mem.and_then(|m| to_target(m, pool))
         .is_some_and(|r| r.frozen_ms.is_some())
 }
 
-/// The rollout to the pool's present target.
+/// Returns the memory of the rollout to the pool's current target.
 pub(crate) fn to_target<'m>(mem: &'m PoolMemory, pool: &Pool<'_>) -> Option<&'m RolloutMemory> {
     let target = pool.target?;
     let rollout = mem.rollout.as_ref();

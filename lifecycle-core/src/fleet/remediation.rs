@@ -1,4 +1,4 @@
-//! 3.5.2 Remediation steps: before a node is replaced, its machine is powered on, then power-cycled.
+//! Rule 3.5.2: before a node is replaced, its machine is powered on or power-cycled.
 use crate::{Etcd, MachineStatus, Millis, NodeMemory, Power, ms_of};
 
 use crate::fleet::etcd::{NodeContext, View, is_other_active};
@@ -6,7 +6,7 @@ use crate::fleet::{NodeView, Phase, Seen};
 
 const HOUR_MS: Millis = 3_600_000;
 
-/// A step that can be taken.
+/// A repair step: power on, or power-cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
     On,
@@ -17,19 +17,19 @@ fn within(seen: &Seen<'_>, at: Option<Millis>, ms: Millis) -> bool {
     at.is_some_and(|t| seen.now.saturating_sub(t) < ms)
 }
 
-/// A step runs until the node is well or for the power step's p90.
+/// Returns whether a repair step is still running. A step lasts for the 90th-percentile power duration.
 pub(crate) fn step_runs(seen: &Seen<'_>, mem: Option<&NodeMemory>) -> bool {
     step_ends(seen, mem).is_some_and(|t| seen.now < t)
 }
 
-/// When the running step ends.
+/// Returns the time at which the latest repair step ends.
 pub(crate) fn step_ends(seen: &Seen<'_>, mem: Option<&NodeMemory>) -> Option<Millis> {
     let runs = ms_of(seen.policy.timings.power.p90_s);
     mem.and_then(|m| m.power_on_ms.max(m.power_cycle_ms))
         .map(|t| t.saturating_add(runs))
 }
 
-/// From when a node that is not ready may be power-cycled: what its etcd member says does not count.
+/// Returns the earliest time at which a NotReady node may be power-cycled, regardless of its etcd member.
 pub(crate) fn cycle_due_ms(seen: &Seen<'_>, node: &NodeView<'_>) -> Option<Millis> {
     let since = node
         .observed
@@ -38,7 +38,8 @@ pub(crate) fn cycle_due_ms(seen: &Seen<'_>, node: &NodeView<'_>) -> Option<Milli
     Some(since.saturating_add(ms_of(seen.policy.grace_s)))
 }
 
-/// The step that this node may still take in this hour, whether or not its moment has come; none, if its host looks after the node.
+/// Returns the repair step that the node has not tried in the last hour, even if it is not due yet. Returns `None` if
+/// the caller manages the node's health.
 pub(crate) fn next_step(
     seen: &Seen<'_>,
     cluster: &NodeContext<'_>,
@@ -67,7 +68,8 @@ pub(crate) fn next_step(
     }
 }
 
-/// A control-plane node is power-cycled only when its member is known to be down already.
+/// Returns whether the node may be power-cycled. With stacked etcd, a control-plane node's member must be known to be
+/// down.
 fn may_cycle(cluster: &NodeContext<'_>, node: &NodeView<'_>) -> bool {
     match (cluster.is_cp, cluster.etcd) {
         (false, _) => true,
@@ -79,7 +81,8 @@ fn may_cycle(cluster: &NodeContext<'_>, node: &NodeView<'_>) -> bool {
     }
 }
 
-/// Whether the moment has come for the step of a Suspect node: PowerOn at once, PowerCycle after the grace period, one per control plane at a time.
+/// Returns the repair step that is due now. Power-on is immediate. A power cycle waits for the grace period, one
+/// control-plane node at a time.
 pub(crate) fn step_due(
     seen: &Seen<'_>,
     c: &NodeContext<'_>,

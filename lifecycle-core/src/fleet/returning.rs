@@ -1,9 +1,9 @@
-//! 3.4 Returning: a machine on its way back, when it is due, and when it is stuck.
+//! Rule 3.4 for releases: when a machine is expected to be free, and when its release counts as stuck.
 use crate::{Erase, Machine, MachineStatus, Millis, ms_of, p50_s};
 
 use crate::fleet::Seen;
 
-/// Since when the machine is on its way back; now, if its release is only being decided.
+/// Returns the time at which the machine's release began, or the current time if it has not begun.
 pub(crate) fn since(seen: &Seen<'_>, m: &Machine) -> Millis {
     let remembered = || seen.machine_memory(m)?.returning_since_ms;
     let since_ms = m.status_since_ms.or_else(remembered);
@@ -15,14 +15,14 @@ pub(crate) fn total_gb(m: &Machine) -> u32 {
     m.disk_gb.iter().fold(0, |a, b| a.saturating_add(*b))
 }
 
-/// When it should be back: since + the medians of release and erase.
+/// Estimates when the machine is free, from the median release and erase durations.
 pub(crate) fn eta(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
     let t = &seen.policy.timings;
     let s = p50_s(&[t.release, t.erase(erase, total_gb(m))]);
     since(seen, m).saturating_add(ms_of(s))
 }
 
-/// When to look again: when it should be back, and if it is late, when it is stuck.
+/// Returns when to check the machine next: its estimated end, or its deadline if that estimate has passed.
 pub(crate) fn due(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
     let eta = eta(seen, m, erase);
     if eta > seen.now {
@@ -32,7 +32,7 @@ pub(crate) fn due(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
     }
 }
 
-/// When it is stuck.
+/// Returns the time at which the release counts as stuck.
 pub(crate) fn deadline(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
     let t = &seen.policy.timings;
     let mut s = t.release.deadline_s;
@@ -43,19 +43,19 @@ pub(crate) fn deadline(seen: &Seen<'_>, m: &Machine, erase: Erase) -> Millis {
     since(seen, m).saturating_add(ms_of(s))
 }
 
-/// MAAS itself says that the release failed.
+/// Returns whether MAAS reports that the release or erase failed.
 pub(crate) const fn has_failed(m: &Machine) -> bool {
     use MachineStatus::{FailedDiskErasing, FailedReleasing};
     matches!(m.status, FailedReleasing | FailedDiskErasing)
 }
 
-/// ReturnStuck: it failed, it is late, or it was so once: another try does not make it likely to come back.
+/// Returns whether the release has failed, is overdue, or was stuck before. A retry does not clear this state.
 pub(crate) fn is_stuck(seen: &Seen<'_>, m: &Machine, erase: Erase) -> bool {
     let was = || seen.machine_memory(m).is_some_and(|k| k.stuck);
     has_failed(m) || (m.status.is_returning() && (was() || seen.now >= deadline(seen, m, erase)))
 }
 
-/// The next try to release a machine that did not come back: after 1, 2, 4 … 60 minutes.
+/// Returns the time of the next release retry: after 1, 2, 4 and up to 60 minutes.
 pub(crate) fn next_try(seen: &Seen<'_>, m: &Machine) -> Millis {
     let tried = seen
         .machine_memory(m)
@@ -66,7 +66,7 @@ pub(crate) fn next_try(seen: &Seen<'_>, m: &Machine) -> Millis {
     }
 }
 
-/// 1, 2, 4 … 60 minutes after the last of so many tries.
+/// Returns `at` plus a back-off that starts at 1 minute and doubles with each try, up to 60 minutes.
 pub(crate) fn after_tries(at: Millis, tries: u32) -> Millis {
     at.saturating_add(ms_of(60 * (1_u32 << tries.min(6)).min(60)))
 }

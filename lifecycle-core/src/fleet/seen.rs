@@ -1,4 +1,4 @@
-//! The observation in an order that does not depend on the input's: machines, pending actions, subnets, memory of nodes.
+//! Sorted indexes of the observed machines, pending actions and subnets, and of the node memory.
 use crate::prelude::*;
 use crate::{
     Diagnostic, DiagnosticCode, Machine, MachineMemory, MachineStatus, Memory, Millis, NodeMemory,
@@ -7,15 +7,15 @@ use crate::{
 
 use crate::fleet::lookup::{Ids, beginning, in_order};
 
-/// How long to wait where no moment is known at which something ends.
+/// Polling interval for waits that have no known end time.
 pub(crate) const POLL_MS: Millis = 30_000;
 
-/// A released machine ends at `ready` or `new`.
+/// Returns whether the status is Ready or New, the two statuses in which a release can end.
 pub(crate) fn is_free_status(s: MachineStatus) -> bool {
     matches!(s, MachineStatus::Ready | MachineStatus::New)
 }
 
-/// Until when nobody may take the machine: it is in quarantine after a failure, or its host excludes it.
+/// Returns the end of the machine's quarantine or exclusion, if one is active.
 pub(crate) fn kept_out_until(memory: &Memory, m: &Machine, now: Millis) -> Option<Millis> {
     let known = memory.machines.get(&m.system_id);
     let remembered = known.and_then(|known| known.quarantined_until_ms);
@@ -23,7 +23,7 @@ pub(crate) fn kept_out_until(memory: &Memory, m: &Machine, now: Millis) -> Optio
     remembered.max(excluded).filter(|until| now < *until)
 }
 
-/// Why its host excludes the machine, if that is what keeps it out.
+/// Returns the caller's reason for excluding the machine, if an exclusion is active.
 pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> Option<&'m str> {
     kept_out_until(memory, m, now)?;
     let excluded = m
@@ -36,36 +36,36 @@ pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> 
         .or_else(known)
 }
 
-/// The [`beginning`] of its id, its status, and the machine.
+/// A machine with the [`beginning`] of its ID and its status.
 type Known<'a> = (u64, MachineStatus, &'a Machine);
 
-/// What every rule may look at.
+/// The indexed input that every rule can read.
 pub(crate) struct Seen<'a> {
     pub(crate) world: &'a World,
     pub(crate) observed: &'a Observed,
     pub(crate) memory: &'a Memory,
     pub(crate) policy: &'a Policy,
-    /// The host's clock; never the high-water mark, which serves the force-delete gate alone.
+    /// The caller's current time. The monotonic clock is used only for force deletes.
     pub(crate) now: Millis,
     pub(crate) planner: Planner,
-    /// By system id.
+    /// All machines, sorted by system ID.
     pub(crate) machines: Vec<&'a Machine>,
     machine_ids: Ids<'a>,
-    /// The same where they lie: to look at each of them takes far less time in this order.
+    /// The same machines in input order, which is faster to iterate.
     pub(crate) lying: Vec<&'a Machine>,
-    /// Those that are ready, by system id.
+    /// Ready machines, sorted by system ID.
     pub(crate) ready: Vec<&'a Machine>,
-    /// Those on their way back, by system id.
+    /// Machines that are being released, sorted by system ID.
     pub(crate) returning: Vec<&'a Machine>,
-    /// By action id.
+    /// Pending actions, sorted by action ID.
     pub(crate) pending: Vec<&'a crate::PendingAction>,
-    /// By id; of two with one id the one with fewer addresses.
+    /// Subnets by ID. Among duplicates, the one with fewer free addresses is kept.
     pub(crate) subnets: BTreeMap<&'a str, &'a Subnet>,
-    /// Machines in a pending Release, since when.
+    /// Machines with a pending `Release`, each with its start time.
     pub(crate) releasing: BTreeMap<&'a str, Millis>,
-    /// Machines in a pending Allocate.
+    /// Machines with a pending `Allocate`.
     pub(crate) allocating: BTreeSet<&'a str>,
-    /// Ids of pending actions.
+    /// IDs of the pending actions.
     pub(crate) pending_ids: BTreeSet<&'a str>,
     node_memory: BTreeMap<(&'a str, &'a str), &'a NodeMemory>,
 }
@@ -144,27 +144,27 @@ impl<'a> Seen<'a> {
         frame
     }
 
-    /// How old the observation is.
+    /// Returns the age of the observation.
     pub(crate) fn age_ms(&self) -> Millis {
         self.now.saturating_sub(self.observed.as_of_ms)
     }
 
-    /// When to look again where no moment is known at which something ends.
+    /// Returns the time of the next poll.
     pub(crate) fn next_poll_ms(&self) -> Millis {
         self.now.saturating_add(POLL_MS)
     }
 
-    /// A Release of the machine is pending.
+    /// Returns whether the machine has a pending `Release`.
     pub(crate) fn is_releasing(&self, m: &Machine) -> bool {
         self.releasing.contains_key(m.system_id.as_str())
     }
 
-    /// What is remembered of a machine.
+    /// Returns the stored memory of a machine.
     pub(crate) fn machine_memory(&self, m: &Machine) -> Option<&'a MachineMemory> {
         self.memory.machines.get(&m.system_id)
     }
 
-    /// A maintenance that was asked for needs this machine.
+    /// Returns whether a requested maintenance covers the machine.
     pub(crate) fn is_called_for(&self, m: &Machine) -> bool {
         self.world.desired.maintenance.iter().any(|set| set.has(m))
     }
@@ -179,7 +179,7 @@ impl<'a> Seen<'a> {
     }
 }
 
-/// Machines that are listed twice: one of each is looked at.
+/// Reports machines that are listed twice. Only one entry of each is used.
 pub(crate) fn twice_listed(seen: &Seen<'_>, world: &World) -> Vec<Diagnostic> {
     if seen.machines.len() == world.observed.machines.len() {
         return Vec::new();

@@ -1,10 +1,11 @@
-//! 3.4 Cluster and gateway states, derived: the first that matches.
+//! Rule 3.4: derives the states of clusters and gateways. The first state that matches applies.
 use crate::State;
 use crate::prelude::*;
 
 use crate::fleet::{Cluster, Fleet, Pool, palette};
 
-/// Whether delete is honoured: asked for after the cluster was complete. A gateway may be deleted at any time.
+/// Returns whether a delete request is valid: it was made after provisioning finished. A gateway can be deleted at any
+/// time.
 pub(crate) fn delete_honoured(cluster: &Cluster<'_>) -> bool {
     match (cluster.spec.delete_requested_ms, cluster.provisioned_ms) {
         (Some(_), _) if cluster.is_pcg => true,
@@ -13,7 +14,7 @@ pub(crate) fn delete_honoured(cluster: &Cluster<'_>) -> bool {
     }
 }
 
-/// Whether abort is honoured: asked for before the cluster was complete.
+/// Returns whether an abort request is valid: it was made before provisioning finished.
 pub(crate) fn abort_honoured(cluster: &Cluster<'_>) -> bool {
     cluster
         .spec

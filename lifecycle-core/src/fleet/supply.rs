@@ -1,4 +1,4 @@
-//! What rules ask for again and again in one decision, counted once.
+//! Per-decision cache of machine counts that the rules query repeatedly.
 use core::cell::RefCell;
 
 use crate::Millis;
@@ -7,7 +7,7 @@ use crate::prelude::*;
 use crate::fleet::node::count;
 use crate::fleet::{Cluster, Phase};
 
-/// What is on its way: fitting machines that return in time, free ones that nobody may take yet, and when the first can be taken.
+/// Matching machines that are being released, quarantined or excluded, and when the first of them becomes free.
 #[derive(Clone, Copy)]
 pub(crate) struct Forecast {
     pub(crate) returning: u32,
@@ -16,16 +16,16 @@ pub(crate) struct Forecast {
     pub(crate) first_ms: Option<Millis>,
 }
 
-/// What keeps free machines out: the words before the list, and the list.
+/// Why free machines do not match: an introductory phrase, and the list of constraints.
 pub(crate) type NearMisses = (&'static str, String);
 
-/// What rules ask for again and again in one decision, by kind of pool; counted once.
+/// Cached machine counts and forecasts, by kind of pool.
 #[derive(Default)]
 pub(crate) struct Supply {
     pub(crate) fitting: RefCell<BTreeMap<Vec<usize>, u32>>,
     pub(crate) forecasts: RefCell<BTreeMap<usize, Forecast>>,
     pub(crate) near_misses: RefCell<BTreeMap<usize, Option<NearMisses>>>,
-    /// Planned nodes, by subnet: their addresses are as good as taken.
+    /// Number of Planned nodes per subnet. Their addresses count as used.
     pub(crate) planned: BTreeMap<String, u32>,
 }
 

@@ -1,4 +1,4 @@
-//! What the host is asked to do, and under which condition it may.
+//! Actions that the engine tells its caller to execute, and their preconditions.
 use core::fmt;
 
 use super::defaults::num;
@@ -6,28 +6,40 @@ use super::table::{args_text, parts};
 use crate::prelude::*;
 use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev};
 
-/// One thing for the host to do.
+/// One operation for the caller to execute, such as allocating a machine or draining a node.
 ///
-/// The host carries it out iff no pending action has the same id and the [`Guard`] holds at that moment. Every action is safe to repeat
-/// under its guard. The id is `"{cluster}/{pool}/{node}/{verb}"`, `-` standing for a missing part and the system id for a missing node.
+/// Execute the action only if no pending action has the same `id` and its [`Guard`] holds at that moment. An action is
+/// safe to repeat as long as its guard holds.
 // An answer, and read again as a pending action: there, what a host has not kept is taken for its default.
 #[plain(Eq)]
 pub struct Action {
-    /// `"{cluster}/{pool}/{node}/{verb}"`.
+    /// Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    /// without a node, the node part is the MAAS system ID.
     pub id: String,
-    /// How many times it was tried, for people.
+    /// Attempt number, starting at 1. For display only.
     #[serde(default = "num::<1>")]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub attempt: u32,
-    /// What to do.
+    /// The operation and its parameters.
     #[serde(flatten)]
     pub verb: Verb,
-    /// When it may be done; absent: always.
+    /// Preconditions to check immediately before executing the action. An action without a guard is unconditional.
     pub guard: Option<Box<Guard>>,
 }
 
+/// # Examples
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{Action, Verb};
+///
+/// let action = Action::new("prod", "workers", "workers-1", Verb::PowerOn { node: "workers-1".into() });
+/// assert_eq!(action.id, "prod/workers/workers-1/power_on");
+/// assert_eq!(action.pool(), Some("workers"));
+/// ```
 impl Action {
-    /// An action whose id follows from its parts; `-` for a missing part.
+    /// Creates an action without a guard, and builds its ID from the arguments. An empty argument becomes `-` in the
+    /// ID.
     #[must_use]
     pub fn new(cluster: &str, pool: &str, node: &str, verb: Verb) -> Self {
         let part = |s: &str| {
@@ -52,14 +64,14 @@ impl Action {
         }
     }
 
-    /// With this guard.
+    /// Sets the action's preconditions.
     #[must_use]
     pub fn guarded(mut self, guard: Guard) -> Self {
         self.guard = Some(Box::new(guard));
         self
     }
 
-    /// Verb, subject, and the values that its id does not tell.
+    /// Returns the table cells for display: verb, subject, and the parameters that are not in the ID.
     pub(super) fn cells(&self) -> [String; 3] {
         let subject = self.id.strip_suffix(self.verb.name());
         let subject = subject.unwrap_or(&self.id).trim_end_matches(['/', '-']);
@@ -75,31 +87,31 @@ impl Action {
         self.id.split('/').nth(n).filter(|p| *p != "-")
     }
 
-    /// Whether it is for this pool.
+    /// Returns whether the action targets this pool.
     pub(crate) fn is_of(&self, cluster: &str, pool: &str) -> bool {
         self.cluster() == Some(cluster) && self.pool() == Some(pool)
     }
 
-    /// The cluster or gateway that it is for.
+    /// Returns the name of the cluster or gateway that the action targets.
     #[must_use]
     pub fn cluster(&self) -> Option<&str> {
         self.part(0)
     }
 
-    /// The pool that it is for.
+    /// Returns the name of the pool that the action targets, if any.
     #[must_use]
     pub fn pool(&self) -> Option<&str> {
         self.part(1)
     }
 
-    /// The node that it is for (the system id where there is no node).
+    /// Returns the name of the node that the action targets, or the MAAS system ID for a machine without a node.
     #[must_use]
     pub fn node(&self) -> Option<&str> {
         self.part(2)
     }
 }
 
-/// One line: `allocate c1/cp/cp-4 (system_id m4, zone z1)`.
+/// Formats the action as one line, such as `allocate c1/cp/cp-4 (system_id m4, zone z1)`.
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [verb, subject, values] = self.cells();
@@ -112,137 +124,137 @@ impl fmt::Display for Action {
     }
 }
 
-/// What to do.
+/// The operation that an action performs, with its parameters.
 #[plain(Eq)]
 #[serde(tag = "verb", rename_all = "snake_case")]
 pub enum Verb {
-    /// Allocate this machine in MAAS and write owner, node, zone and creation time on it.
+    /// Allocate a machine in MAAS, and record its owner, node name, zone and creation time on it.
     Allocate {
-        /// Node that it becomes.
+        /// Name of the node that will run on the machine.
         node: Id,
-        /// Machine.
+        /// MAAS system ID of the machine to allocate.
         system_id: String,
-        /// Its zone.
+        /// MAAS availability zone of the machine.
         zone: String,
     },
-    /// Deploy it. Irreversible.
+    /// Deploy an allocated machine as a node. Irreversible.
     Deploy {
-        /// Node.
+        /// Name of the node to deploy.
         node: Id,
-        /// Machine.
+        /// MAAS system ID of the machine to deploy.
         system_id: String,
-        /// What it is made from.
+        /// Revision (configuration hash) to deploy.
         revision: Rev,
-        /// Its part in the cluster.
+        /// Whether the node initializes the control plane, joins the control plane or joins as a worker.
         mode: DeployMode,
     },
-    /// Write a fact down where it survives.
+    /// Store a timestamp durably, so that later observations include it.
     Record {
-        /// Cluster.
+        /// Name of the cluster or gateway that the timestamp belongs to.
         cluster: Id,
-        /// Node, for `joined_ms`.
+        /// Name of the node that the timestamp belongs to. Only set for `joined_ms`.
         node: Option<Id>,
-        /// Fact.
+        /// Which timestamp to store.
         field: RecordField,
-        /// Moment.
+        /// The timestamp, in milliseconds since the Unix epoch.
         value: Millis,
     },
-    /// Put the node behind the control-plane endpoint.
+    /// Add a node to the control-plane endpoint, so that it receives API traffic.
     AttachEndpoint {
-        /// Node.
+        /// Name of the node to add.
         node: Id,
     },
-    /// Take the node out of the control-plane endpoint.
+    /// Remove a node from the control-plane endpoint.
     DetachEndpoint {
-        /// Node.
+        /// Name of the node to remove.
         node: Id,
     },
-    /// Cordon the node and evict its pods.
+    /// Cordon a node and evict its pods.
     Drain {
-        /// Node.
+        /// Name of the node to drain.
         node: Id,
-        /// Until when.
+        /// Deadline for the drain, in milliseconds since the Unix epoch.
         deadline_ms: Millis,
     },
-    /// Stop draining it and uncordon it.
+    /// Stop draining a node and uncordon it.
     CancelDrain {
-        /// Node.
+        /// Name of the node to uncordon.
         node: Id,
     },
-    /// Move etcd's leadership.
+    /// Transfer etcd leadership to another node.
     MoveEtcdLeader {
-        /// From this node.
+        /// Name of the node that is the current etcd leader.
         from: Id,
-        /// To this node.
+        /// Name of the node that becomes the etcd leader.
         to: Id,
     },
     /// Remove a member from etcd. Irreversible.
     RemoveEtcdMember {
-        /// Member.
+        /// ID of the etcd member to remove.
         member_id: String,
-        /// What it is.
+        /// Whether the member is a voter or a learner.
         kind: MemberKind,
     },
-    /// Release a machine in MAAS, never with `force`. Irreversible.
+    /// Release a machine in MAAS, without the `force` option. Irreversible.
     Release {
-        /// Machine.
+        /// MAAS system ID of the machine to release.
         system_id: String,
-        /// How its disks are erased.
+        /// How to erase the machine's disks.
         #[serde(default)]
         #[cfg_attr(feature = "schema", schemars(!default))]
         erase: Erase,
     },
-    /// Delete the Kubernetes node object. Irreversible.
+    /// Delete a Kubernetes Node object. Irreversible.
     DeleteNodeObject {
-        /// Node.
+        /// Name of the node to delete.
         node: Id,
     },
-    /// Power the node's machine on.
+    /// Power on a node's machine.
     PowerOn {
-        /// Node.
+        /// Name of the node whose machine to power on.
         node: Id,
     },
-    /// Power-cycle the node's machine. Irreversible.
+    /// Power-cycle a node's machine. Irreversible.
     PowerCycle {
-        /// Node.
+        /// Name of the node whose machine to power-cycle.
         node: Id,
     },
-    /// Apply labels and taints.
+    /// Update the labels and taints of a running node without replacing it.
     ApplyInPlace {
-        /// Node.
+        /// Name of the node to update.
         node: Id,
-        /// What they hash to.
+        /// Hash of the new labels and taints.
         inplace_revision: Rev,
     },
-    /// Write the cluster off as deleted. Irreversible.
+    /// Mark a cluster or gateway as deleted. Irreversible.
     FinishDeleted {
-        /// Cluster or gateway.
+        /// Name of the deleted cluster or gateway.
         cluster: Id,
-        /// Machines left behind.
+        /// MAAS system IDs of the machines that were not released.
         #[serde(default)]
         #[cfg_attr(feature = "schema", schemars(!default))]
         orphans: Vec<String>,
-        /// By a force delete.
+        /// Whether this is the result of a force delete.
         #[serde(default)]
         #[cfg_attr(feature = "schema", schemars(!default))]
         forced: bool,
     },
-    /// Tell people.
+    /// Send a notification to operators.
     Notify {
-        /// What.
+        /// Type of the notification, such as `SuggestMarkBroken` or `PendingStuck`.
         code: String,
-        /// About what.
+        /// Details of the notification, such as the machine's system ID.
         #[serde(default)]
         #[cfg_attr(feature = "schema", schemars(!default))]
         args: Args,
     },
-    /// A verb of another version, among the pending actions: waited for.
+    /// A pending action whose verb this release does not recognize. The engine waits for it to finish.
     #[serde(other)]
     Unknown,
 }
 
 impl Verb {
-    /// The last part of the action's id.
+    /// Returns the verb's name, which is the last part of an action ID, such as `allocate`.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -266,7 +278,7 @@ impl Verb {
         }
     }
 
-    /// The machine that it is about, where the action names one.
+    /// Returns the machine's MAAS system ID for `Allocate`, `Deploy` and `Release`, and `None` for other verbs.
     #[must_use]
     pub fn system_id(&self) -> Option<&str> {
         match self {
@@ -277,7 +289,7 @@ impl Verb {
         }
     }
 
-    /// Whether it cannot be taken back: such an action always carries a guard.
+    /// Returns whether the operation cannot be undone. Irreversible actions always have a guard.
     #[must_use]
     pub const fn is_irreversible(&self) -> bool {
         matches!(
@@ -292,32 +304,34 @@ impl Verb {
     }
 }
 
-/// A node's part in its cluster.
+/// How a newly deployed node enters its cluster.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum DeployMode {
-    /// Founds the control plane.
+    /// The first control-plane node, which initializes the cluster.
     Init,
-    /// Joins the control plane.
+    /// The node joins an existing control plane.
     JoinControlPlane,
-    /// Joins as a worker.
+    /// The node joins as a worker.
     JoinWorker,
 }
 
-/// A fact that the host writes down.
+/// The timestamp that a `Record` action stores.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum RecordField {
-    /// The node settled.
+    /// Time at which a new node had joined and stayed Ready for the policy's `settle_s`.
     JoinedMs,
-    /// The cluster was complete for the first time.
+    /// Time at which all pools of the cluster were first complete.
     ProvisionedMs,
-    /// An update began.
+    /// Time at which an update began.
     UpdateStartedMs,
-    /// A cluster takes the name of an earlier one: its record begins anew, but for the machines that were left behind.
+    /// Time at which a cluster that reuses a deleted cluster's name was requested. Storing it resets the cluster's
+    /// record, except for the list of orphaned machines.
     RequestedMs,
 }
 
 impl RecordField {
-    /// The verb's name in an id: `record_joined_ms` and so on, so that two records of one cluster do not share an id.
+    /// Returns the verb name for the action ID, such as `record_joined_ms`. Each field has its own name, so that action
+    /// IDs stay unique.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -329,82 +343,84 @@ impl RecordField {
     }
 }
 
-/// What an etcd member is.
+/// Whether an etcd member is a voter or a learner.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum MemberKind {
-    /// A voter.
+    /// A voting member, which counts toward quorum.
     Voter,
-    /// A learner.
+    /// A non-voting member that has not been promoted yet.
     Learner,
 }
 
-/// When an action may be carried out: every field that is present must hold, judged by the host on what it sees at that moment. If one does
-/// not, the action is dropped and reported as `GuardFailed`.
+/// Preconditions of an action, which the caller checks against the current state immediately before executing it.
+///
+/// Every field that is set must hold. Otherwise, the caller skips the action and reports `GuardFailed`.
 #[plain(Default, Eq)]
 pub struct Guard {
-    /// The machine has this status.
+    /// The machine must have this MAAS status.
     pub status: Option<MachineStatus>,
-    /// The machine's owner.
+    /// The machine must have this owner, or no owner.
     pub owner: Option<OwnerRule>,
-    /// The machine is (not) locked.
+    /// The machine must be locked (`true`) or unlocked (`false`) in MAAS.
     pub locked: Option<bool>,
-    /// The machine's power.
+    /// The machine must be in this power state.
     pub power: Option<Power>,
-    /// The control plane is not initialized and none of its nodes has joined.
+    /// The control plane must not be initialized, and none of its nodes may have joined.
     #[or_default]
     pub uninitialised: bool,
-    /// The recorded field is absent (or, for `update_started_ms`, older).
+    /// The timestamp to record must not be stored yet. For `update_started_ms`, an older stored value is also allowed.
     #[or_default]
     pub field_absent: bool,
-    /// The etcd view is at most this old, seconds.
+    /// Maximum age of the etcd observation, in seconds.
     pub view_max_age_s: Option<u32>,
-    /// This node's member leads.
+    /// The node with this name must be the etcd leader.
     pub leads: Option<Id>,
-    /// This node's member is a healthy voter.
+    /// The node with this name must be a healthy etcd voter.
     pub healthy_voter: Option<Id>,
-    /// The members are exactly these.
+    /// etcd must have exactly these member IDs.
     pub members: Option<Vec<String>>,
-    /// At least this many voters are healthy.
+    /// Minimum number of healthy etcd voters.
     pub healthy_now: Option<u32>,
-    /// At least this many voters other than the target are healthy.
+    /// Minimum number of healthy etcd voters, excluding the member to remove.
     pub healthy_without: Option<u32>,
-    /// There is no learner.
+    /// etcd must have no learner.
     #[or_default]
     pub no_learner: bool,
-    /// The target is a learner.
+    /// The etcd member to remove must be a learner.
     #[or_default]
     pub target_is_learner: bool,
-    /// The cluster is Deleting or Aborting, or the machine's node is no member of its etcd.
+    /// Either the cluster must be Deleting or Aborting, or the machine's node must not be an etcd member.
     #[or_default]
     pub terminating_or_not_member: bool,
-    /// Nothing of the node runs any more: its machine is off, somebody else's, or free, or a person has confirmed it.
+    /// The node's pods must no longer be able to run. Its machine must be powered off, free, owned by another node or
+    /// user, or confirmed off by an operator.
     #[or_default]
     pub machine_left: bool,
-    /// The node is not ready.
+    /// The node must not be Ready.
     #[or_default]
     pub node_not_ready: bool,
-    /// The node's member is known to be unhealthy.
+    /// The node's etcd member must be known to be unhealthy.
     #[or_default]
     pub member_unhealthy: bool,
-    /// No machine of the cluster is left.
+    /// The cluster must have no machines left.
     #[or_default]
     pub no_machine_left: bool,
 }
 
-/// Who must own a machine.
+/// The owner that a guard requires a machine to have.
 #[plain(Eq)]
 pub enum OwnerRule {
-    /// Nobody.
+    /// The machine must have no owner.
     None,
-    /// This one (an absent pool or node: any).
+    /// The machine must have this owner. An omitted pool or node matches any pool or node.
     Is(Owner),
 }
 
-/// An action whose call has begun and whose effect the observation may not show yet.
+/// An action that the caller has started, and whose effect may not be visible in the observed state yet.
 #[plain(Eq)]
 pub struct PendingAction {
-    /// The action.
+    /// The action that was started.
     pub action: Action,
-    /// When the call began.
+    /// Time at which the action was started, in milliseconds since the Unix epoch.
     pub issued_ms: Millis,
 }

@@ -1,4 +1,4 @@
-//! Facts and arguments.
+//! Named JSON values that accompany findings, conditions and explanations.
 use alloc::borrow::Cow;
 use core::fmt;
 
@@ -7,12 +7,16 @@ use serde_json::Value;
 
 use crate::prelude::*;
 
-/// Facts and arguments: JSON values by name, in the order of their names.
+/// A map of named JSON values, sorted by name. It holds the details of a finding, condition or explanation.
 ///
-/// Most have one to four, and a decision holds thousands: a short list takes a tenth of a tree's memory.
+/// The map is stored as a sorted list. A decision can contain thousands of maps with one to four entries each, and a
+/// list needs a tenth of the memory of a tree.
 ///
 /// ```
-/// let args: lifecycle_core::Args = serde_json::from_str(r#"{"pool": "w", "need": 2}"#)?;
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::Args;
+///
+/// let args: Args = serde_json::from_str(r#"{"pool": "w", "need": 2}"#)?;
 /// assert_eq!(args["need"], 2);
 /// assert_eq!(args.get("zone"), None);
 /// # Ok::<(), serde_json::Error>(())
@@ -21,7 +25,7 @@ use crate::prelude::*;
 pub struct Args(Vec<(Cow<'static, str>, Value)>);
 
 impl Args {
-    /// None.
+    /// Creates an empty map.
     #[must_use]
     pub const fn new() -> Self {
         Self(Vec::new())
@@ -35,19 +39,19 @@ impl Args {
         self.0.binary_search_by(|(known, _)| (**known).cmp(name))
     }
 
-    /// The value of this name.
+    /// Returns the value for `name`, if there is one.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Value> {
         self.place(name).ok().map(|at| &self.0[at].1)
     }
 
-    /// Whether there is one of this name.
+    /// Returns whether the map has a value for `name`.
     #[must_use]
     pub fn contains_key(&self, name: &str) -> bool {
         self.place(name).is_ok()
     }
 
-    /// Sets the value of this name.
+    /// Sets the value for `name`, replacing any existing value.
     pub fn insert(&mut self, name: impl Into<Cow<'static, str>>, value: Value) {
         let name = name.into();
         match self.place(&name) {
@@ -56,29 +60,29 @@ impl Args {
         }
     }
 
-    /// Takes the value of this name out.
+    /// Removes and returns the value for `name`.
     pub fn remove(&mut self, name: &str) -> Option<Value> {
         self.place(name).ok().map(|at| self.0.remove(at).1)
     }
 
-    /// Whether there is none.
+    /// Returns whether the map is empty.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// How many there are.
+    /// Returns the number of entries.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Names and values.
+    /// Iterates over the entries, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &Value)> {
         self.0.iter().map(|(name, value)| (&**name, value))
     }
 
-    /// The names.
+    /// Iterates over the names in sorted order.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
         self.0.iter().map(|(name, _)| &**name)
     }
@@ -87,7 +91,7 @@ impl Args {
 impl core::ops::Index<&str> for Args {
     type Output = Value;
 
-    /// The value of this name; `null` if there is none, as `serde_json` has it.
+    /// Returns the value for `name`, or `null` if there is none, like `serde_json`.
     fn index(&self, name: &str) -> &Value {
         self.get(name).unwrap_or(&Value::Null)
     }

@@ -1,12 +1,15 @@
-//! One JSON text per value.
+//! Canonical JSON serialization.
 use serde::Serialize;
 
 use crate::prelude::*;
 
-/// The canonical JSON of a value: keys sorted, no floats, no whitespace; of what goes in, defaults left out. Equal values give equal bytes.
+/// Serializes a value to canonical JSON, so that equal values give identical bytes.
+///
+/// Keys are sorted, and there is no whitespace. The engine's types contain no floats, and its input types omit fields
+/// that have their default value.
 ///
 /// # Errors
-/// Only if the value's own `Serialize` fails, which no type of this crate does.
+/// Fails only if the value's `Serialize` implementation fails, which never happens for the types of this crate.
 pub fn canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, serde_json::Error> {
     // serde_json's map is a BTreeMap here (the workspace keeps `preserve_order` off), hence the detour sorts the keys.
     serde_json::to_string(&serde_json::to_value(value)?)

@@ -1,4 +1,4 @@
-//! What the engine answers: actions, status, reasons, and when to ask again.
+//! Output of the engine: actions, status, explanations and the next wake-up time.
 use core::fmt;
 
 use super::table::{Table, args_text};
@@ -6,24 +6,39 @@ use super::text::json_name;
 use crate::prelude::*;
 use crate::{Action, Args, Id, Memory, Millis, moment_text};
 
-/// The engine's answer.
+/// The result of `decide`: the actions to execute now, the current status, and the reasons for both.
+///
+/// Execute `actions` in order, and keep `memory` for the next call. Call `decide` again when the observed state
+/// changes, or at `next_wakeup_ms` at the latest.
 #[plain(Default, Eq)]
 pub struct Decision {
-    /// What to do now, in this order.
+    /// Actions to execute now, in this order.
     pub actions: Vec<Action>,
-    /// What to hand in next time.
+    /// Engine state to pass as `World.memory` in the next call.
     pub memory: Memory,
-    /// When to ask again at the latest; absent: when something is observed to change.
+    /// Latest time at which to call `decide` again, in milliseconds since the Unix epoch. If absent, call it when the
+    /// observed state changes.
     pub next_wakeup_ms: Option<Millis>,
-    /// Where everything stands.
+    /// Current status of every cluster, gateway and pool.
     pub status: FleetStatus,
-    /// Why, and why not, for everything that is not as desired.
+    /// Explanations of what the engine did or is waiting for, for everything that is not in its desired state.
     pub explain: Vec<Explain>,
-    /// Oddities of the input.
+    /// Inconsistencies that the engine found in its input.
     pub diagnostics: Vec<Diagnostic>,
 }
 
-/// Aligned tables: what to do, where every cluster, gateway and pool stands, what holds of them, and why. The memory is not shown.
+/// Formats the actions, status, conditions, explanations and diagnostics as aligned tables. The memory is omitted.
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{ClusterSpec, Machine, PoolSpec, World, decide};
+///
+/// let mut world = World::new(1_770_000_000_000);
+/// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));
+/// world.desired.clusters.push(ClusterSpec::new("edge").control_plane(PoolSpec::control_plane("cp", 1)));
+///
+/// assert!(decide(&world).to_string().starts_with("Decision: 1 action"));
+/// ```
 impl fmt::Display for Decision {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let count = match self.actions.len() {
@@ -69,16 +84,16 @@ impl fmt::Display for Decision {
     }
 }
 
-/// Where everything stands.
+/// Status of all clusters and gateways.
 #[plain(Default, Eq)]
 pub struct FleetStatus {
-    /// Clusters.
+    /// Status of each cluster, keyed by name.
     pub clusters: BTreeMap<Id, Status>,
-    /// Gateways.
+    /// Status of each Private Cloud Gateway, keyed by name.
     pub pcgs: BTreeMap<Id, Status>,
 }
 
-/// Two aligned tables: clusters and gateways, then their pools.
+/// Formats the status as two aligned tables: one for clusters and gateways, and one for their pools.
 impl fmt::Display for FleetStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut fleet = Table::headed(&["", "state", "done", "likely end"]);
@@ -120,197 +135,200 @@ impl fmt::Display for FleetStatus {
     }
 }
 
-/// Where a cluster or gateway stands.
+/// Status of one cluster or gateway.
 #[plain(Default, Eq)]
 pub struct Status {
-    /// State.
+    /// Lifecycle state, such as `running` or `updating`.
     pub state: State,
-    /// Place among those that wait to start, from 1.
+    /// Position in the queue of clusters that are waiting to be provisioned, starting at 1.
     pub queue_position: Option<u32>,
-    /// When it last got anywhere.
+    /// Time of the most recent progress, such as a node joining, in milliseconds since the Unix epoch.
     pub last_progress_ms: Option<Millis>,
-    /// How far it is.
+    /// Progress toward the desired state, summed over all pools.
     pub progress: Progress,
-    /// What else holds.
+    /// Active conditions, such as `Degraded` or `CapacityShort`.
     pub conditions: Vec<Condition>,
-    /// Its pools.
+    /// Status of each pool, keyed by name.
     pub pools: BTreeMap<Id, PoolStatus>,
 }
 
 impl Status {
-    /// Whether this condition holds.
+    /// Returns whether the condition with this code is active.
     #[must_use]
     pub fn has(&self, code: ConditionCode) -> bool {
         self.conditions.iter().any(|c| c.code == code)
     }
 }
 
-/// State of a cluster (Pending … Deleted) or gateway (Installing, Running, Upgrading, Resizing, Deleting, Deleted).
+/// Lifecycle state of a cluster or gateway. `Installing`, `Upgrading` and `Resizing` apply only to gateways.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum State {
-    /// Accepted, nothing begun.
+    /// The cluster was accepted, but provisioning has not started.
     #[default]
     Pending,
-    /// Being created.
+    /// The cluster is being created.
     Provisioning,
-    /// As desired.
+    /// The cluster or gateway is provisioned, and no change is in progress.
     Running,
-    /// Being changed.
+    /// Nodes of the cluster are being added, replaced, updated or removed.
     Updating,
-    /// Being given up before it was complete.
+    /// Provisioning was cancelled, and the cluster's machines are being released.
     Aborting,
-    /// Being deleted.
+    /// The cluster or gateway is being deleted.
     Deleting,
-    /// Gone.
+    /// The cluster or gateway has been deleted.
     Deleted,
-    /// A gateway being created.
+    /// The gateway is being created.
     Installing,
-    /// A gateway whose nodes are being replaced.
+    /// The gateway's nodes are being replaced.
     Upgrading,
-    /// A gateway whose size is being changed.
+    /// The gateway's node count is being changed.
     Resizing,
 }
 
 impl State {
-    /// Deleting or Aborting.
+    /// Returns whether the state is `Deleting` or `Aborting`.
     #[must_use]
     pub const fn is_terminating(self) -> bool {
         matches!(self, Self::Deleting | Self::Aborting)
     }
 
-    /// Complete once, and not on its way out.
+    /// Returns whether the cluster has been provisioned and is not being deleted.
     pub(crate) const fn is_serving(self) -> bool {
         use State::{Resizing, Running, Updating, Upgrading};
         matches!(self, Running | Updating | Upgrading | Resizing)
     }
 
-    /// Neither on its way out nor gone.
+    /// Returns whether the cluster is neither terminating nor deleted.
     pub(crate) const fn is_staying(self) -> bool {
         !self.is_terminating() && !matches!(self, Self::Deleted)
     }
 }
 
-/// As in JSON: `running`.
+/// Formats the state by its JSON name, such as `running`.
 impl fmt::Display for State {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(&json_name(self))
     }
 }
 
-/// How far something is.
+/// Progress of a cluster, gateway or pool toward its desired state.
 #[plain(Default, Eq)]
 pub struct Progress {
-    /// Nodes as desired (when deleting: machines given back).
+    /// Number of nodes that are in the desired state. During a deletion, the number of released machines.
     pub done: u32,
-    /// Nodes in all.
+    /// Total number of nodes.
     pub total: u32,
-    /// Likely end, at the median step times.
+    /// Estimated completion time, based on median step durations, in milliseconds since the Unix epoch. Absent if it
+    /// cannot be estimated.
     pub eta_ms: Option<Millis>,
 }
 
-/// What holds of a cluster beside its state.
+/// A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines.
 #[plain(Eq)]
 pub struct Condition {
-    /// Which.
+    /// Type of the condition.
     pub code: ConditionCode,
-    /// Its values.
+    /// Details of the condition, such as the affected node.
     pub args: Args,
 }
 
-/// The conditions.
+/// Types of status conditions for clusters and gateways.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 #[serde(rename_all = "PascalCase")]
 pub enum ConditionCode {
-    /// Running, but not well.
+    /// The cluster or gateway is running, but has unhealthy nodes or, for a gateway, a suspended upgrade.
     Degraded,
-    /// etcd has no majority.
+    /// etcd has lost quorum.
     QuorumLost,
-    /// etcd was not seen lately.
+    /// There is no recent, reliable observation of etcd.
     EtcdUnknown,
-    /// Nobody reports etcd's members.
+    /// The etcd members are not reported, so no control-plane node can be removed safely.
     EtcdNotObservable,
-    /// Many nodes failed at once.
+    /// Many nodes failed at once, so the circuit breaker has stopped node removals.
     MassFailure,
-    /// The observation is too old to act on.
+    /// The observed state is too old or too incomplete to act on.
     ObservationStale,
-    /// Not enough machines; values need, available, returning.
+    /// Too few machines or IP addresses are available. Arguments: `need`, `available`, `returning`.
     CapacityShort,
-    /// A change that replaces nodes waits for approval.
+    /// A repave (a change that replaces nodes) is waiting for approval.
     RepavePendingApproval,
-    /// Paused.
+    /// The cluster is paused.
     Paused,
-    /// A rollout was stopped; value why.
+    /// A rolling update is suspended after failures or a lack of progress. Argument: `why`.
     Frozen,
-    /// Its gateway is busy.
+    /// The cluster's deletion is waiting for its gateway, which is busy or unhealthy.
     BlockedByPcg,
-    /// It waits for its gateway; values position, eta.
+    /// The cluster's creation is waiting for its gateway. Arguments: `position`, `eta_ms`.
     QueuedBehindPcg,
-    /// A machine is locked in MAAS.
+    /// A machine cannot be released because it is locked in MAAS.
     MachineLocked,
-    /// A machine does not come back.
+    /// The release of a machine failed or is overdue.
     ReturnStuck,
-    /// An unhealthy node may not be replaced; value why.
+    /// An unhealthy node cannot be repaired or replaced automatically. Argument: `why`.
     CannotRemediate,
-    /// Its specification has an error.
+    /// The cluster's spec is invalid.
     InvalidSpec,
-    /// Palette reports an error; value message.
+    /// Palette reports an error. Argument: `message`.
     PaletteError,
-    /// A zone has fewer nodes than its share; values zone, ideal, have.
+    /// A zone has fewer nodes than an even spread requires. Arguments: `zone`, `ideal`, `have`.
     ZoneSkewTolerated,
-    /// An action has been under way for too long.
+    /// A pending action has exceeded its deadline.
     PendingStuck,
-    /// A drain is held up.
+    /// A drain is blocked, for example by a PodDisruptionBudget or a storage rebuild.
     DrainBlocked,
-    /// An operator has taken a node out of service; values node, why.
+    /// An operator has taken a node out of service. Arguments: `node`, `why`.
     OutOfService,
-    /// A node's machine was given back and may still run; values node, machine.
+    /// A node's machine was released but may still be running its pods. Arguments: `node`, `machine`.
     MayStillRun,
-    /// Machines that an earlier cluster of this name left behind; value machines.
+    /// A deleted cluster with the same name left machines that were never released. Argument: `machines`.
     LeftBehind,
 }
 
-/// Where a pool stands.
+/// Node counts and rolling update status of one pool.
 #[plain(Default, Eq)]
 pub struct PoolStatus {
-    /// Nodes wanted.
+    /// Desired number of nodes.
     pub size: u32,
-    /// Nodes that are or become nodes.
+    /// Number of nodes that exist or are being created, excluding those whose machines are being released.
     pub live: u32,
-    /// Nodes that take work.
+    /// Number of nodes that are Ready and can run workloads.
     pub available: u32,
-    /// Nodes at the target.
+    /// Number of joined nodes that have the target revision and are in an allowed zone.
     pub up_to_date: u32,
-    /// Machines that count against the pool's ceiling.
+    /// Number of machines that count toward the pool's machine limit. By default, this includes machines that are being
+    /// released.
     pub held: u32,
-    /// The rollout.
+    /// State of the pool's rolling update.
     pub rollout: Rollout,
-    /// How far it is.
+    /// Progress of the pool toward its desired state.
     pub progress: Progress,
 }
 
-/// Where a pool's rollout stands.
+/// State of a pool's rolling update.
 #[plain(Default, Eq)]
 pub enum Rollout {
-    /// Nothing to do.
+    /// No rolling update is in progress.
     #[default]
     Idle,
-    /// Waits for approval.
+    /// The rolling update is waiting for repave approval.
     AwaitingApproval,
-    /// Waits for this: `observation`, or one of the kinds of [`Unblock`], such as `machine` or `control_plane`.
+    /// The rolling update is waiting. The value is `observation` or an [`UnblockKind`] name, such as `machine` or
+    /// `control_plane`.
     Waiting(String),
-    /// Under way.
+    /// The rolling update is in progress.
     Progressing,
-    /// Finished.
+    /// The rolling update has finished.
     Complete,
-    /// Finished but for locked nodes.
+    /// The rolling update has finished, except for nodes that are locked or out of service.
     CompleteExceptLocked,
-    /// Stopped for this reason: `new_revision_failing` or `no_progress`.
+    /// The rolling update is suspended. The value is the reason: `new_revision_failing` or `no_progress`.
     Frozen(String),
-    /// Paused.
+    /// The cluster is paused, so its outdated nodes are not being replaced.
     Paused,
 }
 
-/// In words, with its reason: `waiting (control plane)`.
+/// Formats the state with its reason, such as `waiting (control plane)`.
 impl fmt::Display for Rollout {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -326,29 +344,30 @@ impl fmt::Display for Rollout {
     }
 }
 
-/// Why something was done, or not.
+/// Explains why the engine acted on a cluster, pool or node, or why it did not.
 #[plain(Eq)]
 pub struct Explain {
-    /// `"c1"`, `"c1/cp"` or `"c1/cp/cp-1"`.
+    /// Path of the cluster, pool or node, such as `c1`, `c1/cp` or `c1/cp/cp-1`.
     pub subject: String,
-    /// What became of it.
+    /// Whether the engine acted, is waiting, is blocked or declined to act.
     pub verdict: Verdict,
-    /// Where `docs/engine.md` explains the rule: `CP-12`, `W-e`, `3.5.2b`.
+    /// ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs.
     pub rule: String,
-    /// What the rule does: `replace-outdated-workers`.
+    /// Descriptive name of the rule, such as `replace-outdated-workers`.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub rule_name: String,
-    /// What the rule looked at.
+    /// The values on which the rule based its verdict.
     pub facts: Args,
-    /// Rule and facts in a sentence.
+    /// Human-readable explanation.
     pub message: String,
-    /// What would change the verdict.
+    /// Events or operator actions that would end the wait.
     pub unblocks_when: Vec<Unblock>,
 }
 
 impl Explain {
-    /// Verdict, rule, subject, and the rest in a sentence: what is waited for the message says, so only when and what to do is added.
+    /// Returns the table cells for display: verdict, rule, subject, and the message with any expected time or operator
+    /// action.
     fn cells(&self) -> [String; 4] {
         let is_blocked = self.verdict == Verdict::Blocked;
         let more = self
@@ -361,7 +380,7 @@ impl Explain {
     }
 }
 
-/// One line: `blocked c1/cp (CP-12): the message; to do: add a machine that fits`.
+/// Formats the explanation as one line, such as `blocked c1/cp (CP-12): the message; to do: add a machine that fits`.
 impl fmt::Display for Explain {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [verdict, rule, subject, text] = self.cells();
@@ -370,20 +389,20 @@ impl fmt::Display for Explain {
     }
 }
 
-/// What became of something.
+/// Outcome of a rule for a cluster, pool or node.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum Verdict {
-    /// Done in this decision.
+    /// The engine acted in this decision.
     Did,
-    /// Goes on by itself.
+    /// The engine is waiting, and will continue without intervention.
     Waiting,
-    /// Goes on when somebody does something.
+    /// The engine cannot continue until an operator intervenes.
     Blocked,
-    /// Will not be done.
+    /// The engine will not perform the operation.
     Refused,
 }
 
-/// As in JSON: `waiting`.
+/// Formats the verdict by its JSON name, such as `waiting`.
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(match self {
@@ -395,17 +414,17 @@ impl fmt::Display for Verdict {
     }
 }
 
-/// What would change a verdict.
+/// An event or operator action that would end a wait.
 #[plain(Eq)]
 pub struct Unblock {
-    /// What kind of thing.
+    /// What the engine is waiting for, such as a machine or an approval.
     pub kind: UnblockKind,
-    /// Which.
+    /// Details, such as the node name, the expected time (`at_ms`, `eta_ms`) or the operator's task (`do`).
     pub args: Args,
 }
 
 impl Unblock {
-    /// When it is expected, or what to do, if that is known.
+    /// Returns the expected time or the operator's task, if known.
     fn detail(&self) -> Option<String> {
         let at = |name| self.args.get(name).and_then(serde_json::Value::as_i64);
         match self.kind {
@@ -419,7 +438,8 @@ impl Unblock {
     }
 }
 
-/// `expected 2026-02-02 02:40:00 UTC`, `to do: resume the cluster`, or, without more to tell, `waits for a node`.
+/// Formats the wait as, for example, `expected 2026-02-02 02:40:00 UTC`, `to do: resume the cluster` or
+/// `waits for a node`.
 impl fmt::Display for Unblock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(detail) = self.detail() {
@@ -438,33 +458,33 @@ impl fmt::Display for Unblock {
     }
 }
 
-/// Kinds of things that are waited for.
+/// What the engine is waiting for.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum UnblockKind {
-    /// A moment.
+    /// Waiting until a specific time.
     Time,
-    /// A machine.
+    /// Waiting for a machine to become available or to finish an operation.
     Machine,
-    /// A node.
+    /// Waiting for a node to change state.
     Node,
-    /// etcd.
+    /// Waiting for etcd to be healthy and observable.
     Etcd,
-    /// The control plane.
+    /// Waiting for the control plane to finish provisioning or updating.
     ControlPlane,
-    /// The gateway.
+    /// Waiting for the cluster's gateway to be healthy and idle.
     Gateway,
-    /// An approval.
+    /// Waiting for a repave to be approved.
     Approval,
-    /// An operator.
+    /// Waiting for an operator to intervene.
     Operator,
 }
 
-/// An oddity of the input.
+/// An inconsistency that the engine found in its input, such as a duplicate ID.
 #[plain(Eq)]
 pub struct Diagnostic {
-    /// Which.
+    /// Type of the inconsistency.
     pub code: DiagnosticCode,
-    /// Its values.
+    /// Details of the inconsistency, such as the affected machine.
     pub args: Args,
 }
 
@@ -474,30 +494,31 @@ impl Diagnostic {
     }
 }
 
-/// The oddities.
+/// Types of inconsistency in the engine's input.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 #[serde(rename_all = "PascalCase")]
 pub enum DiagnosticCode {
-    /// The clock reads earlier than before; value by_ms.
+    /// `now_ms` is earlier than in a previous call. Argument: `by_ms`.
     ClockWentBackwards,
-    /// The clock leapt by more than 24 h; value by_ms.
+    /// `now_ms` advanced by more than 24 hours since the previous call. Argument: `by_ms`.
     ClockJumpedForward,
-    /// The remembered clock was more than 24 h ahead and was dropped.
+    /// The latest time in the engine's memory was more than 24 hours in the future, and was discarded.
     ClockHwmReset,
-    /// The observation is dated in the future; value by_ms.
+    /// The observation's timestamp is in the future. Argument: `by_ms`.
     ObservationFromFuture,
-    /// A machine carries the name of a cluster that nobody wants; values cluster, system_id.
+    /// A machine is owned by a cluster that is not in the desired state. Arguments: `cluster`, `system_id`.
     Unmanaged,
-    /// A node is on a machine that MAAS does not list; values node, system_id.
+    /// A node runs on a machine that MAAS does not list. Arguments: `node`, `system_id`.
     MachineNotListed,
-    /// Moments of nodes lie ahead; values cluster, moments, by_ms.
+    /// Some node timestamps are in the future. Arguments: `cluster`, `moments` (their count), `by_ms`.
     TimeInFuture,
-    /// A machine is claimed by two nodes, or bears the name of another one; values system_id, node.
+    /// Two nodes claim the same machine, or a node's machine has a different owner in MAAS. Arguments: `system_id`,
+    /// `node`.
     MachineOwnedTwice,
-    /// Two things share a name; values kind, id.
+    /// Two clusters, nodes or machines have the same ID. Arguments: `kind`, `id`.
     DuplicateId,
-    /// Nodes are of a pool that the specification has no more: it is planned with size 0; values cluster, pool.
+    /// Nodes belong to a pool that is no longer in the spec, so the pool is scaled to 0. Arguments: `cluster`, `pool`.
     UnknownPool,
-    /// A limit of the policy is exceeded; nothing is decided.
+    /// The input exceeds one of the policy's `limits`, so the engine returns no actions.
     LimitExceeded,
 }

@@ -1,4 +1,4 @@
-//! What is wanted: clusters, gateways and their pools.
+//! Desired state: clusters, gateways and their pools.
 use core::fmt;
 
 use super::defaults::{is_num, is_num8, num, num8};
@@ -6,27 +6,28 @@ use crate::prelude::*;
 use crate::spec::reader::Read;
 use crate::{Id, Machine, Millis, NetSpec, Pct, Rev, Version};
 
-/// What is wanted of a whole fleet. [`admit`](crate::admit) is the only thing that should write it.
+/// Desired state of all clusters and gateways. Change it only through [`admit`](crate::admit), which validates each
+/// request.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Desired {
-    /// The shape's version: 1.
+    /// Version of this format. Must be 1.
     #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub schema_version: u32,
-    /// Private cloud gateways.
+    /// Specs of all Private Cloud Gateways.
     #[or_default]
     pub pcgs: Vec<PcgSpec>,
-    /// Clusters.
+    /// Specs of all clusters.
     #[or_default]
     pub clusters: Vec<ClusterSpec>,
-    /// Machines that somebody works on: their nodes are emptied and left alone until it is over.
+    /// Machines that are in maintenance. The engine drains their nodes, and skips them until the maintenance ends.
     #[or_default]
     pub maintenance: Vec<MachineSet>,
 }
 
 impl Desired {
-    /// All pools of clusters, then those of gateways, each with the id of whose it is.
+    /// Iterates over the pools of all clusters and then all gateways, each with its owner's ID.
     pub(crate) fn pools(&self) -> impl Iterator<Item = (&Id, &PoolSpec)> {
         let clusters = self.clusters.iter();
         let of_clusters = clusters.flat_map(|c| c.pools().map(move |pool| (&c.id, pool)));
@@ -34,19 +35,19 @@ impl Desired {
     }
 }
 
-/// A machine, or all that have something in common.
+/// Selects MAAS machines by system ID, zone or tag.
 #[plain(Eq, PartialOrd, Ord)]
 pub enum MachineSet {
-    /// The one of this system id.
+    /// The machine with this MAAS system ID.
     Machine(String),
-    /// All of a zone.
+    /// All machines in this availability zone.
     Zone(String),
-    /// All that carry a tag.
+    /// All machines with this MAAS tag.
     Tag(String),
 }
 
 impl MachineSet {
-    /// Whether the machine is one of them.
+    /// Returns whether the set includes `machine`.
     #[must_use]
     pub fn has(&self, machine: &Machine) -> bool {
         match self {
@@ -57,7 +58,7 @@ impl MachineSet {
     }
 }
 
-/// In words: `zone z2`.
+/// Formats the set as, for example, `zone z2`.
 impl fmt::Display for MachineSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -79,31 +80,31 @@ impl Default for Desired {
     }
 }
 
-/// A private cloud gateway: planned as a cluster of this one control-plane pool.
+/// Desired state of a Private Cloud Gateway. The engine treats a gateway as a cluster with only a control-plane pool.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PcgSpec {
-    /// Its name, unique among clusters and gateways.
+    /// Name of the gateway. Must be unique among clusters and gateways.
     pub id: Id,
-    /// Who carries it out.
+    /// Back end that manages the gateway. Default: `engine`.
     #[or_default]
     pub managed_by: ManagedBy,
-    /// When it was asked for.
+    /// Time at which the gateway was requested, in milliseconds since the Unix epoch.
     pub requested_ms: Millis,
-    /// Its nodes: role control plane, size 1 or 3.
+    /// The gateway's node pool. It must have the control-plane role and a size of 1 or 3.
     pub pool: PoolSpec,
-    /// Where its addresses come from.
+    /// Subnet and IP address ranges of the gateway.
     #[or_default]
     pub network: NetSpec,
-    /// When its deletion was asked for.
+    /// Time at which the gateway's deletion was requested, in milliseconds since the Unix epoch.
     pub delete_requested_ms: Option<Millis>,
-    /// An earlier gateway bore its name: what is recorded of that one says nothing of this.
+    /// Whether a deleted gateway had the same name. If so, the engine ignores the observed record of that gateway.
     #[or_default]
     pub reuses_name: bool,
 }
 
 impl PcgSpec {
-    /// A gateway of this pool, carried out by the engine.
+    /// Creates a spec for an engine-managed gateway with this node pool.
     pub fn new(id: impl Into<Id>, pool: PoolSpec) -> Self {
         Self {
             id: id.into(),
@@ -116,14 +117,14 @@ impl PcgSpec {
         }
     }
 
-    /// When it was asked for.
+    /// Sets the request time, in milliseconds since the Unix epoch.
     #[must_use]
     pub const fn requested_ms(mut self, at: Millis) -> Self {
         self.requested_ms = at;
         self
     }
 
-    /// Where its addresses come from.
+    /// Sets the subnet and IP address ranges.
     #[must_use]
     pub fn network(mut self, network: NetSpec) -> Self {
         self.network = network;
@@ -131,67 +132,75 @@ impl PcgSpec {
     }
 }
 
-/// A cluster.
+/// Desired state of one cluster, in the form that the engine works with.
+///
+/// A spec contains the cluster's pools and network, and records requests such as a pause or a deletion. Build one in
+/// code, or convert a cluster document with its `plan` method.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterSpec {
-    /// Its name, unique among clusters and gateways.
+    /// Name of the cluster. Must be unique among clusters and gateways.
     pub id: Id,
-    /// Who carries it out: the engine's host, or Palette or Cluster API (then the engine validates, admits, previews and watches).
+    /// Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
+    /// status, but returns no actions. Default: `engine`.
     #[or_default]
     pub managed_by: ManagedBy,
-    /// The gateway through which it is created and deleted; absent: gateway rules do not apply.
+    /// Name of the gateway through which the cluster is created and deleted. If absent, the cluster never waits for a
+    /// gateway.
     pub pcg_id: Option<Id>,
-    /// 0 (first) to 9 when machines are short.
+    /// Priority when clusters compete for machines, from 0 (highest) to 9 (lowest). Default: 5.
     #[serde(default = "num8::<5>", skip_serializing_if = "is_num8::<5>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub priority: u8,
-    /// When it was asked for: orders the queue.
+    /// Time at which the cluster was requested, in milliseconds since the Unix epoch. Earlier requests are provisioned
+    /// first.
     pub requested_ms: Millis,
-    /// Where its addresses come from.
+    /// Subnet and IP address ranges of the cluster.
     #[or_default]
     pub network: NetSpec,
-    /// How its etcd is run.
+    /// Where the cluster's etcd runs, and whether its members are observable. Default: `stacked`.
     #[or_default]
     pub etcd: Etcd,
-    /// Its control plane; absent: machines only.
+    /// The control-plane pool. Absent for machine pools, which have no control plane.
     pub control_plane: Option<PoolSpec>,
-    /// Its worker pools.
+    /// The cluster's worker pools.
     #[or_default]
     pub workers: Vec<PoolSpec>,
-    /// Worker pools whose outdated nodes are replaced in this order, and those of all others afterwards. Absent: by their names.
+    /// Names of worker pools, in the order in which to update them. Unlisted pools go last, sorted by name.
     #[or_default]
     pub update_order: Vec<Id>,
-    /// Nothing voluntary happens while true.
+    /// Whether the cluster is paused. The engine does not create, replace or remove nodes of a paused cluster.
     #[or_default]
     pub paused: bool,
-    /// Lets a Palette-managed control plane have 7 nodes.
+    /// Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5.
     #[or_default]
     pub allow_large_control_plane: bool,
-    /// Whether a change that replaces nodes is approved.
+    /// Approval state of changes that replace nodes. Default: `approved`.
     #[or_default]
     pub repave: Repave,
-    /// When it was last resumed: ends a freeze or a mass-failure stop that began earlier.
+    /// Time of the last resume request, in milliseconds since the Unix epoch. It clears any earlier rolling update
+    /// suspension or open circuit breaker.
     pub resumed_ms: Option<Millis>,
-    /// When its deletion was asked for.
+    /// Time at which the cluster's deletion was requested, in milliseconds since the Unix epoch.
     pub delete_requested_ms: Option<Millis>,
-    /// When its abort was asked for.
+    /// Time at which an abort of the cluster's provisioning was requested, in milliseconds since the Unix epoch.
     pub abort_requested_ms: Option<Millis>,
-    /// An accepted force delete.
+    /// The accepted force delete request, if there is one.
     pub force_delete: Option<ForceDelete>,
-    /// An earlier cluster bore its name: what is recorded of that one says nothing of this.
+    /// Whether a deleted cluster had the same name. If so, the engine ignores the observed record of that cluster.
     #[or_default]
     pub reuses_name: bool,
-    /// Nodes of which somebody has confirmed that they are off.
+    /// Names of the nodes that an operator has confirmed to be powered off.
     #[or_default]
     pub confirmed_off: BTreeSet<Id>,
 }
 
 impl ClusterSpec {
-    /// A cluster of this name with defaults, no pools, asked for at the epoch.
+    /// Creates a spec for an engine-managed cluster with default settings, no pools and a `requested_ms` of 0.
     ///
     /// ```
-    /// use lifecycle_core::{ClusterSpec, Erase, OnNoSpare, PoolSpec, Strategy, Version};
+    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+    /// use palette_maas::lifecycle::{ClusterSpec, Erase, OnNoSpare, PoolSpec, Strategy, Version};
     ///
     /// let version = Version::new(1, 33, 4);
     /// let control_plane = PoolSpec::control_plane("cp", 3)
@@ -235,232 +244,243 @@ impl ClusterSpec {
         }
     }
 
-    /// Where the pool stands in `update_order`; those that are not named come last.
+    /// Returns the pool's index in `update_order`. Unlisted pools come last.
     pub(crate) fn place_in_order(&self, pool: &str) -> usize {
         let order = &self.update_order;
         let place = order.iter().position(|name| name == pool);
         place.unwrap_or(order.len())
     }
 
-    /// With this control plane.
+    /// Sets the control-plane pool.
     #[must_use]
     pub fn control_plane(mut self, pool: PoolSpec) -> Self {
         self.control_plane = Some(pool);
         self
     }
 
-    /// With one more worker pool.
+    /// Adds a worker pool.
     #[must_use]
     pub fn worker(mut self, pool: PoolSpec) -> Self {
         self.workers.push(pool);
         self
     }
 
-    /// Carried out by Palette.
+    /// Sets Palette as the cluster's back end.
     #[must_use]
     pub fn managed_by_palette(mut self) -> Self {
         self.managed_by = ManagedBy::Palette;
         self
     }
 
-    /// Created and deleted through this gateway.
+    /// Sets the gateway through which the cluster is created and deleted.
     #[must_use]
     pub fn pcg(mut self, id: impl Into<Id>) -> Self {
         self.pcg_id = Some(id.into());
         self
     }
 
-    /// Asked for at this moment.
+    /// Sets the request time, in milliseconds since the Unix epoch.
     #[must_use]
     pub fn requested_ms(mut self, at: Millis) -> Self {
         self.requested_ms = at;
         self
     }
 
-    /// With this network.
+    /// Sets the subnet and IP address ranges.
     #[must_use]
     pub fn network(mut self, network: NetSpec) -> Self {
         self.network = network;
         self
     }
 
-    /// Its pools: the control plane first, then the workers as listed.
+    /// Iterates over all pools: the control plane first, then the worker pools in order.
     pub fn pools(&self) -> impl Iterator<Item = &PoolSpec> {
         self.control_plane.iter().chain(&self.workers)
     }
 
-    /// The pool of this name.
+    /// Returns the pool with this name, if there is one.
     #[must_use]
     pub fn pool(&self, id: &str) -> Option<&PoolSpec> {
         self.pools().find(|p| p.id == id)
     }
 }
 
-/// Who carries a cluster or gateway out.
+/// The back end that creates and updates a cluster or gateway.
 #[plain(Copy, Default, Eq, PartialOrd, Ord, Read)]
 pub enum ManagedBy {
-    /// The engine's host, straight on MAAS.
+    /// The engine's caller executes its actions directly on MAAS.
     #[default]
     Engine,
-    /// Palette.
+    /// Spectro Cloud Palette manages the nodes.
     Palette,
-    /// Cluster API with its provider for MAAS, without Palette.
+    /// Cluster API with the MAAS provider manages the nodes, without Palette.
     ClusterApi,
 }
 
 impl ManagedBy {
-    /// Whether Cluster API's controllers replace the nodes: Palette runs them, too.
+    /// Returns whether Cluster API controllers replace the nodes. This includes Palette, which runs them.
     pub(crate) const fn follows_cluster_api(self) -> bool {
         !matches!(self, Self::Engine)
     }
 }
 
-/// How a cluster's etcd is run.
+/// Where a cluster's etcd runs, and whether its members are observable.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Etcd {
-    /// On the control-plane nodes, and its members are reported.
+    /// etcd runs on the control-plane nodes, and the caller reports its members.
     #[default]
     Stacked,
-    /// Elsewhere.
+    /// etcd runs outside the cluster's nodes.
     External,
-    /// On the control-plane nodes, but nobody reports its members: nothing is taken away.
+    /// etcd runs on the control-plane nodes, but the caller cannot report its members. The engine never removes a
+    /// control-plane node.
     Opaque,
 }
 
-/// Whether a change that replaces nodes is approved.
+/// Approval state of a repave, which is a change that replaces nodes.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Repave {
-    /// Carry it out.
+    /// The change is approved, and nodes are replaced.
     #[default]
     Approved,
-    /// Wait for approval; the approved revision stays the target.
+    /// The change is waiting for approval. Nodes stay at the last approved revision.
     Pending,
-    /// Refused; the approved revision stays the target.
+    /// The change was rejected. Nodes stay at the last approved revision.
     Reverted,
 }
 
-/// Who asks: only administrators may force a delete.
+/// Palette role of the user who makes a request. Only admins can force-delete a cluster.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// Administrator of the tenant.
+    /// Tenant admin.
     TenantAdmin,
-    /// Administrator of the project.
+    /// Project admin.
     ProjectAdmin,
-    /// Anybody else.
+    /// Any user who is not a tenant admin or project admin.
     #[default]
     Other,
 }
 
-/// An accepted force delete.
+/// Record of an accepted force delete request.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct ForceDelete {
-    /// When it was accepted.
+    /// Time at which the request was accepted, in milliseconds since the Unix epoch.
     pub requested_ms: Millis,
-    /// Who asked.
+    /// Role of the user who requested the force delete.
     pub actor_role: Role,
-    /// Why.
+    /// Free-text reason for the force delete.
     #[or_default]
     pub reason: String,
 }
 
-/// What a pool's nodes are.
+/// Whether a pool contains control-plane nodes or worker nodes.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum PoolRole {
-    /// Control plane (also read from `master`, never written so).
+    /// Control-plane nodes. `master` is accepted as an alias on input.
     #[serde(alias = "master")]
     ControlPlane,
-    /// Worker.
+    /// Worker nodes.
     Worker,
 }
 
-/// A pool of alike nodes.
+/// Desired state of a pool of identically configured nodes.
+///
+/// A spec sets the pool's size, its machine constraints and its rolling update strategy. Changing `revision` replaces
+/// the nodes, whereas changing `inplace_revision` updates them in place.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PoolSpec {
-    /// Its name, unique in the cluster.
+    /// Name of the pool. Must be unique in the cluster.
     pub id: Id,
-    /// Control plane or worker.
+    /// Whether this is the control-plane pool or a worker pool.
     pub role: PoolRole,
-    /// Nodes wanted.
+    /// Desired number of nodes.
     pub size: u32,
-    /// What its nodes should be made from.
+    /// Hash of the desired node configuration, such as the image and Kubernetes version. Nodes with a different
+    /// revision are outdated.
     pub revision: Rev,
-    /// The last approved revision, while a repave is not approved.
+    /// The last approved revision. It remains the target while a repave is pending or reverted.
     pub approved_revision: Option<Rev>,
     /// The Kubernetes version of `revision`.
     pub k8s_version: Option<Version>,
     /// The Kubernetes version of `approved_revision`.
     pub approved_k8s_version: Option<Version>,
-    /// Labels and taints, hashed: applied to running nodes without replacing them.
+    /// Hash of the desired labels and taints. A change is applied to running nodes without replacing them.
     pub inplace_revision: Option<Rev>,
-    /// When this pool was last resumed.
+    /// Time of the last resume request for this pool, in milliseconds since the Unix epoch.
     pub resumed_ms: Option<Millis>,
-    /// How outdated nodes are replaced.
+    /// Rolling update strategy for replacing outdated nodes. Default: `expand_first`.
     #[or_default]
     pub strategy: Strategy,
-    /// What Expand First does without a spare machine.
+    /// What an Expand First update does if no spare machine matches. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
-    /// Nodes replaced at a time, at least 1 (control plane: exactly 1).
+    /// Maximum number of nodes that are replaced at the same time. Must be at least 1, and exactly 1 for a control
+    /// plane. Default: 1.
     #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_parallel: u32,
-    /// Pause between two replaced nodes (workers).
+    /// Minimum time between two node replacements, in seconds. Worker pools only. Default: 0.
     #[or_default]
     pub node_repave_interval_s: u32,
-    /// Leave outdated nodes alone (workers).
+    /// Do not replace outdated nodes. Worker pools only. Default: `false`.
     #[or_default]
     pub skip_update: bool,
-    /// Above this many unhealthy nodes none is replaced (workers).
+    /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. Worker pools
+    /// only. Default: `40%`.
     #[serde(default = "max_unhealthy", skip_serializing_if = "is_max_unhealthy")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_unhealthy: Pct,
-    /// How long a drain may take.
+    /// Time allowed for draining a node, in seconds. Default: 900.
     #[serde(default = "num::<900>", skip_serializing_if = "is_num::<900>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub drain_deadline_s: u32,
-    /// What happens then.
+    /// What to do if a drain exceeds `drain_deadline_s`. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
-    /// How disks are erased at release.
+    /// How to erase the disks when a machine is released. Default: `none`.
     #[or_default]
     pub erase: Erase,
-    /// Whether a machine on its way back still counts as held; absent: unless its disks are erased securely (which takes hours).
+    /// Whether machines that are being released still count toward the pool's machine limit. Default: `true`, unless
+    /// `erase` is `secure`, which takes hours.
     pub hold_returning: Option<bool>,
-    /// The MAAS resource pool its machines come from.
+    /// MAAS resource pool to allocate from. An empty string allows any resource pool.
     pub resource_pool: String,
-    /// The MAAS zones its machines come from; empty: any.
+    /// MAAS availability zones to spread the nodes across. Default: any zone.
     #[or_default]
     pub azs: Vec<String>,
-    /// How the tags begin that name a finer place than a zone, such as `rack-`: nodes are spread over these places too.
+    /// Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. Nodes are also spread
+    /// across these domains.
     pub spread_by: Option<String>,
-    /// Least CPU cores of a machine.
+    /// Minimum number of CPU cores per machine. Default: 1.
     #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub min_cpu: u32,
-    /// Least memory of a machine.
+    /// Minimum memory per machine, in MiB. Default: 0.
     #[or_default]
     pub min_mem_mib: u32,
-    /// Least size of a machine's boot disk.
+    /// Minimum size of a machine's boot disk, in GB. Default: 0.
     #[or_default]
     pub min_disk_gb: u32,
-    /// Architecture of a machine, as MAAS writes it (`amd64/generic`); absent: any.
+    /// Required CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture.
     pub arch: Option<String>,
-    /// MAAS tags that a machine must carry, all of them.
+    /// MAAS tags that a machine must have. All listed tags are required.
     #[or_default]
     pub tags: Vec<String>,
-    /// Takes only machines with this reservation; absent: only those without one.
+    /// Allocate only machines whose `reservation` has this value. If absent, allocate only unreserved machines.
     pub reservation: Option<String>,
-    /// Subnet of its addresses; absent: the cluster's.
+    /// ID of the subnet for the pool's nodes. Default: the cluster's subnet.
     pub subnet: Option<Id>,
-    /// Node labels: validated here, applied by the host through `inplace_revision`.
+    /// Kubernetes labels for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
+    /// changes.
     #[or_default]
     pub labels: BTreeMap<String, String>,
-    /// Node taints: as labels.
+    /// Kubernetes taints for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
+    /// changes.
     #[or_default]
     pub taints: Vec<Taint>,
-    /// Whether workloads may run on a control plane.
+    /// Allow workloads to be scheduled on the nodes. Control-plane pools only. Default: `false`.
     #[or_default]
     pub allow_workloads: bool,
 }
@@ -473,8 +493,18 @@ fn is_max_unhealthy(p: &Pct) -> bool {
     *p == max_unhealthy()
 }
 
+/// # Examples
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{Machine, PoolSpec, Strategy};
+///
+/// let pool = PoolSpec::worker("db", 3).minimum(8, 32_768, 500).strategy(Strategy::ContractFirst);
+/// assert!(Machine::ready("m1", "z1", 16, 65_536, 500).fits(&pool));
+/// assert!(!Machine::ready("m2", "z1", 4, 65_536, 500).fits(&pool));
+/// ```
 impl PoolSpec {
-    /// A pool with defaults: revision `r1`, resource pool `default`, any machine.
+    /// Creates a pool with default settings: revision `r1`, and any machine in the MAAS resource pool `default`.
     pub fn new(id: impl Into<Id>, role: PoolRole, size: u32) -> Self {
         Self {
             id: id.into(),
@@ -512,59 +542,59 @@ impl PoolSpec {
         }
     }
 
-    /// A control-plane pool with defaults.
+    /// Creates a control-plane pool of `size` nodes with default settings.
     pub fn control_plane(id: impl Into<Id>, size: u32) -> Self {
         Self::new(id, PoolRole::ControlPlane, size)
     }
 
-    /// A worker pool with defaults.
+    /// Creates a worker pool of `size` nodes with default settings.
     pub fn worker(id: impl Into<Id>, size: u32) -> Self {
         Self::new(id, PoolRole::Worker, size)
     }
 
-    /// Made from this revision.
+    /// Sets the desired revision. Nodes with a different revision are replaced.
     #[must_use]
     pub fn revision(mut self, rev: impl Into<Rev>) -> Self {
         self.revision = rev.into();
         self
     }
 
-    /// Of this Kubernetes version.
+    /// Sets the Kubernetes version of the nodes.
     #[must_use]
     pub const fn k8s_version(mut self, version: Version) -> Self {
         self.k8s_version = Some(version);
         self
     }
 
-    /// Replaced by this strategy.
+    /// Sets the rolling update strategy.
     #[must_use]
     pub const fn strategy(mut self, strategy: Strategy) -> Self {
         self.strategy = strategy;
         self
     }
 
-    /// Without a spare machine, do this.
+    /// Sets what an Expand First update does if no spare machine matches.
     #[must_use]
     pub const fn on_no_spare(mut self, rule: OnNoSpare) -> Self {
         self.on_no_spare = rule;
         self
     }
 
-    /// From this MAAS resource pool.
+    /// Sets the MAAS resource pool to allocate from.
     #[must_use]
     pub fn resource_pool(mut self, name: impl Into<String>) -> Self {
         self.resource_pool = name.into();
         self
     }
 
-    /// From these MAAS zones.
+    /// Sets the MAAS availability zones to spread the nodes across.
     #[must_use]
     pub fn azs<S: Into<String>>(mut self, zones: impl IntoIterator<Item = S>) -> Self {
         self.azs = zones.into_iter().map(Into::into).collect();
         self
     }
 
-    /// On machines with at least this many cores, this memory (MiB) and this boot disk (GB).
+    /// Sets the minimum CPU cores, memory (MiB) and boot disk size (GB) of a machine.
     #[must_use]
     pub const fn minimum(mut self, cpu: u32, mem_mib: u32, disk_gb: u32) -> Self {
         self.min_cpu = cpu;
@@ -573,34 +603,34 @@ impl PoolSpec {
         self
     }
 
-    /// On machines that carry these MAAS tags, all of them.
+    /// Sets the MAAS tags that a machine must have.
     #[must_use]
     pub fn tags<S: Into<String>>(mut self, tags: impl IntoIterator<Item = S>) -> Self {
         self.tags = tags.into_iter().map(Into::into).collect();
         self
     }
 
-    /// So many nodes replaced at a time (workers).
+    /// Sets the maximum number of nodes that are replaced at the same time. Worker pools only.
     #[must_use]
     pub const fn max_parallel(mut self, nodes: u32) -> Self {
         self.max_parallel = nodes;
         self
     }
 
-    /// Disks erased this way at release.
+    /// Sets how to erase the disks when a machine is released.
     #[must_use]
     pub const fn erase(mut self, how: Erase) -> Self {
         self.erase = how;
         self
     }
 
-    /// Whether what its nodes should be made from is what was approved last.
+    /// Returns whether the desired revision and version equal the last approved ones.
     pub(crate) fn is_approved(&self) -> bool {
         self.approved_revision.as_ref() == Some(&self.revision)
             && self.approved_k8s_version == self.k8s_version
     }
 
-    /// Where a machine stands, as far as the pool's nodes are spread: its zone, and the finer place that a tag names.
+    /// Returns the machine's failure domain: its zone, and its tag that matches `spread_by`.
     pub(crate) fn place<'m>(&self, machine: &'m Machine) -> Place<'m> {
         let finer = self.spread_by.as_ref().and_then(|start| {
             let mut tags = machine.tags.iter();
@@ -609,7 +639,10 @@ impl PoolSpec {
         (machine.zone.as_str(), finer.map(String::as_str))
     }
 
-    /// Most nodes above and below its size while it rolls: Expand First (parallel, 0), Contract First (0, parallel), custom as written, 0/0 becoming 0/1.
+    /// Returns the maximum surge and maximum unavailable nodes of a rolling update.
+    ///
+    /// Expand First gives `(max_parallel, 0)`, and Contract First `(0, max_parallel)`. A custom strategy that rounds to
+    /// `(0, 0)` gives `(0, 1)`.
     pub(crate) fn surge_and_unavailable(&self) -> (u32, u32) {
         let parallel = match self.role {
             PoolRole::ControlPlane => 1,
@@ -628,76 +661,78 @@ impl PoolSpec {
         }
     }
 
-    /// Whether machines on their way back count as held.
+    /// Returns whether machines that are being released count toward the pool's machine limit, applying the default of
+    /// `hold_returning`.
     #[must_use]
     pub fn holds_returning(&self) -> bool {
         self.hold_returning.unwrap_or(self.erase != Erase::Secure)
     }
 }
 
-/// A zone, and a place in it if there is a finer one.
+/// A failure domain: a zone, and optionally a tag that identifies a domain within it.
 pub(crate) type Place<'m> = (&'m str, Option<&'m str>);
 
-/// How outdated nodes are replaced.
+/// Rolling update strategy for replacing outdated nodes.
 #[plain(Copy, Default, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Strategy {
-    /// Expand First: create the new node, then remove an old one.
+    /// Expand First: create a new node, then remove an old node. Requires a spare machine.
     #[default]
     ExpandFirst,
-    /// Contract First: remove an old node, then create the new one.
+    /// Contract First: remove an old node, then create its replacement. Requires no spare machine.
     ContractFirst,
-    /// That many more, that many fewer (workers).
+    /// Set explicit limits for extra and unavailable nodes. Worker pools only.
     Custom {
-        /// Nodes above the size; a percentage rounds up.
+        /// Maximum number of nodes above the pool's size during an update. Accepts a number or a percentage (rounded
+        /// up).
         max_surge: Pct,
-        /// Nodes below the size; a percentage rounds down.
+        /// Maximum number of unavailable nodes during an update. Accepts a number or a percentage (rounded down).
         max_unavailable: Pct,
     },
 }
 
-/// What Expand First does without a spare machine.
+/// What an Expand First update does if no spare machine matches the pool.
 #[plain(Copy, Default, Eq, Read)]
 pub enum OnNoSpare {
-    /// Wait for one.
+    /// Wait until a spare machine is available.
     #[default]
     Wait,
-    /// Replace as Contract First would, this once.
+    /// Use Contract First for this replacement: remove an old node first.
     FallbackContract,
-    /// Refuse the request; if the spare vanishes later, wait.
+    /// Reject the update request. If the spare machine disappears after the request was accepted, wait.
     Refuse,
 }
 
-/// What happens when a drain's deadline is reached.
+/// What to do if a drain exceeds its deadline.
 #[plain(Copy, Default, Eq, Read)]
 pub enum OnDrainDeadline {
-    /// Wait until what blocks the drain is gone.
+    /// Keep waiting until the drain completes.
     #[default]
     Wait,
-    /// Go on without the rest, disruption budgets or not.
+    /// Remove the node even though pods remain, ignoring PodDisruptionBudgets.
     Force,
 }
 
-/// How disks are erased at release.
+/// How MAAS erases a machine's disks when it is released.
 #[plain(Copy, Default, Eq, PartialOrd, Ord, Read)]
 pub enum Erase {
-    /// Not at all.
+    /// Do not erase the disks.
     #[default]
     None,
-    /// Partition tables and the ends of the disks.
+    /// Wipe only the partition tables and the start and end of each disk.
     Quick,
-    /// By the disk's own secure erase, or all of it.
+    /// Use each disk's secure erase feature, or overwrite the whole disk if it has none.
     Secure,
 }
 
-/// A node taint.
+/// A Kubernetes node taint.
 #[plain(Eq, PartialOrd, Ord, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Taint {
-    /// Key.
+    /// Key of the taint, such as `example.com/gpu`.
     pub key: String,
-    /// Value.
+    /// Optional value of the taint.
     pub value: Option<String>,
-    /// `NoSchedule`, `PreferNoSchedule` or `NoExecute` (checked by [`validate`](crate::validate)).
+    /// Effect of the taint: `NoSchedule`, `PreferNoSchedule` or `NoExecute`.
     pub effect: String,
 }

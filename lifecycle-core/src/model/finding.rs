@@ -1,4 +1,4 @@
-//! Findings, refusals and their stable codes.
+//! Validation findings, request rejections and their stable codes.
 use core::fmt;
 
 use json_reading::{text::OneLine, write_line};
@@ -10,23 +10,23 @@ use crate::{Args, Desired};
 
 macro_rules! codes {
     ($($variant:ident $text:literal $meaning:literal)*) => {
-        /// The stable code of a refusal (`E_…`) or a warning (`W_…`); the same in every language.
+        /// Stable code of an error (`E_…`) or warning (`W_…`). The codes are the same in every language binding.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Code {
             $(#[doc = $meaning] $variant,)*
         }
 
         impl Code {
-            /// Every code, in the order of the table.
+            /// All codes, in declaration order.
             pub const ALL: &'static [Self] = &[$(Self::$variant),*];
 
-            /// `E_…` or `W_…`.
+            /// Returns the code as a string, such as `E_CAPACITY`.
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$variant => $text),* }
             }
 
-            /// What it means, in one line.
+            /// Returns a one-line description of the code's cause.
             #[must_use]
             pub const fn meaning(self) -> &'static str {
                 match self { $(Self::$variant => $meaning),* }
@@ -36,82 +36,82 @@ macro_rules! codes {
 }
 
 codes! {
-    CpSizeEven "E_CP_SIZE_EVEN" "The control-plane size is even; use 1, 3, 5 or 7."
-    CpSizeZero "E_CP_SIZE_ZERO" "The control-plane size is 0; use 1, 3, 5 or 7."
-    CpSizeTooLarge "E_CP_SIZE_TOO_LARGE" "The control-plane size is above 7, or 7 managed by Palette without allow_large_control_plane."
-    CpContractSingle "E_CP_CONTRACT_SINGLE" "Contract First needs at least 3 control-plane nodes."
-    CpStrategy "E_CP_STRATEGY" "A control plane takes Expand First or Contract First, one node at a time."
-    CpMultiStepLoss "E_CP_MULTI_STEP_LOSS" "A control plane with an unhealthy member cannot be made smaller."
-    NoSpareSingleNode "E_NO_SPARE_SINGLE_NODE" "A single node can only be replaced Expand First, and no machine fits."
-    SurgeAndUnavailableZero "E_SURGE_AND_UNAVAILABLE_ZERO" "Max Surge and Max Unavailable cannot both be 0."
-    ContractWouldLoseCapacity "E_CONTRACT_WOULD_LOSE_CAPACITY" "No machine, the node's own included, fits the pool's new minimums."
-    Capacity "E_CAPACITY" "Not enough fitting machines for what was asked."
-    DeleteNotProvisioned "E_DELETE_NOT_PROVISIONED" "The cluster is still being provisioned; use Abort."
-    AbortAlreadyProvisioned "E_ABORT_ALREADY_PROVISIONED" "The cluster is provisioned; use Delete, or Pause or Rollback for an update."
-    ForceNotDeleting "E_FORCE_NOT_DELETING" "Only a cluster that is Deleting or Aborting can be force-deleted."
-    ForceTooEarly "E_FORCE_TOO_EARLY" "Force delete is available 15 minutes after deletion or abort began."
-    ForbiddenRole "E_FORBIDDEN_ROLE" "Only tenant and project administrators may do this."
-    UpdateWhileProvisioning "E_UPDATE_WHILE_PROVISIONING" "The cluster is still being provisioned."
-    Terminating "E_TERMINATING" "The cluster is being deleted or aborted."
-    Deleted "E_DELETED" "The cluster is deleted."
-    RepaveNotApproved "E_REPAVE_NOT_APPROVED" "No change waits for approval, or, in a preview, one waits and is not approved."
-    PcgInUse "E_PCG_IN_USE" "Clusters still need this gateway."
-    PcgShrink "E_PCG_SHRINK" "A gateway cannot be made smaller."
-    PcgSize "E_PCG_SIZE" "A gateway has 1 or 3 nodes."
-    PcgResizeBusy "E_PCG_RESIZE_BUSY" "The gateway is being upgraded or resized."
-    PcgUnhealthy "E_PCG_UNHEALTHY" "The gateway has no quorum or is not ready."
-    PcgMissing "E_PCG_MISSING" "The gateway is unknown or deleted."
-    VersionSkew "E_VERSION_SKEW" "Workers must not be newer than the control plane, nor more than 3 minor versions behind."
-    VersionSkip "E_VERSION_SKIP" "Only one minor version at a time."
-    Downgrade "E_DOWNGRADE" "The control plane cannot go back to an earlier minor version."
-    IpShort "E_IP_SHORT" "The subnet has too few free addresses."
-    CidrOverlap "E_CIDR_OVERLAP" "Two address ranges overlap."
-    CidrTooSmall "E_CIDR_TOO_SMALL" "An address range is too small for the nodes or services."
-    CidrNotCanonical "E_CIDR_NOT_CANONICAL" "An address range has host bits set."
-    NoProxy "E_NO_PROXY" "The proxy's no_proxy lacks an address that must be reached directly."
-    VipInCidr "E_VIP_IN_CIDR" "The endpoint address lies in the pod or service range."
-    VipOutsideSubnet "E_VIP_OUTSIDE_SUBNET" "The endpoint address lies outside the machine subnet."
-    StaleInput "E_STALE_INPUT" "What was observed is too old, or lacks too much, to judge the request."
-    PoolLastCp "E_POOL_LAST_CP" "A cluster cannot lose its only control plane."
-    PoolDuplicate "E_POOL_DUPLICATE" "Two pools of one cluster have the same name."
-    AzUnknown "E_AZ_UNKNOWN" "No machine is in this zone."
-    TaintEffect "E_TAINT_EFFECT" "A taint's effect is NoSchedule, PreferNoSchedule or NoExecute."
-    LabelSyntax "E_LABEL_SYNTAX" "A label or taint is not written as Kubernetes demands."
-    NameTaken "E_NAME_TAKEN" "A cluster or gateway of this name exists."
-    NotFound "E_NOT_FOUND" "There is no such cluster, gateway, pool or subnet."
-    Limit "E_LIMIT" "A limit of the policy is exceeded."
-    Unsupported "E_UNSUPPORTED" "This field is not supported yet."
-    UnknownField "E_UNKNOWN_FIELD" "There is no such field."
-    DuplicateField "E_DUPLICATE_FIELD" "A field is given twice."
-    Required "E_REQUIRED" "A field that must be there is missing."
-    Type "E_TYPE" "A value is of the wrong kind: text for a number, a list for text."
-    Syntax "E_SYNTAX" "The text cannot be read as a document."
-    Invalid "E_INVALID" "A value is not of the form that the field demands."
-    NoSpare "W_NO_SPARE" "No spare machine fits: Expand First will wait."
-    MachineUnfit "W_MACHINE_UNFIT" "A machine that is free cannot be deployed as it is."
-    FreeForAMoment "W_FREE_FOR_A_MOMENT" "A server is Ready in MAAS before it is installed anew, and another program could take it then."
-    SmallMemory "W_SMALL_MEMORY" "A pool asks for less memory than any machine has: probably GiB were meant."
-    IpPeak "W_IP_PEAK" "The subnet has too few free addresses for rolling."
-    IpHeadroom "W_IP_HEADROOM" "The subnet has no address left over."
-    PodsShared "W_PODS_SHARED" "Two clusters use the same pod range."
-    MaasDefaultSubnet "W_MAAS_DEFAULT_SUBNET" "The default pod range 192.168.0.0/16 meets a machine subnet."
-    Orphans "W_ORPHANS" "A force delete leaves machines behind that must be cleaned up by hand."
-    CustomRoundedToZero "W_CUSTOM_ROUNDED_TO_ZERO" "Max Surge and Max Unavailable both round to 0; 1 unavailable is used."
-    ToleranceZero "W_TOLERANCE_ZERO" "etcd tolerates no failure, or has no majority, for a while."
-    BelowFloor "W_BELOW_FLOOR" "A pool has fewer nodes available than its strategy keeps for a while."
-    BelowSize "W_BELOW_SIZE" "A pool has fewer nodes available than before for a while, as its strategy allows."
-    ZoneSpread "W_ZONE_SPREAD" "A pool's nodes end in fewer zones than before."
-    LeftOut "W_LEFT_OUT" "What carries the cluster out has no place for this field, and goes without it."
-    WouldWait "W_WOULD_WAIT" "The engine would have waited here; Cluster API goes on."
-    MaxSteps "E_MAX_STEPS" "The simulation did not come to an end within max_steps."
-    Paused "E_PAUSED" "The simulation came to a halt: the cluster is paused."
-    Frozen "E_FROZEN" "The simulation came to a halt: the rollout is frozen."
-    QuorumLost "E_QUORUM_LOST" "The simulation came to a halt: etcd has no majority."
-    Stuck "E_STUCK" "The simulation came to a halt before everything was as desired."
+    CpSizeEven "E_CP_SIZE_EVEN" "The control plane has an even number of nodes. Valid sizes are 1, 3, 5 and 7."
+    CpSizeZero "E_CP_SIZE_ZERO" "The control plane has a size of 0. Valid sizes are 1, 3, 5 and 7."
+    CpSizeTooLarge "E_CP_SIZE_TOO_LARGE" "The control plane has more than 7 nodes, or has 7 nodes on Palette without `allow_large_control_plane`."
+    CpContractSingle "E_CP_CONTRACT_SINGLE" "The control plane uses Contract First but has fewer than 3 nodes."
+    CpStrategy "E_CP_STRATEGY" "The control plane has a custom rolling update, or a `max_parallel` other than 1. It supports only Expand First and Contract First."
+    CpMultiStepLoss "E_CP_MULTI_STEP_LOSS" "The request scales down a control plane that has an unhealthy node or etcd member."
+    NoSpareSingleNode "E_NO_SPARE_SINGLE_NODE" "Replacing a single-node control plane requires a spare machine, and no free machine matches the pool."
+    SurgeAndUnavailableZero "E_SURGE_AND_UNAVAILABLE_ZERO" "`max_surge` and `max_unavailable` are both 0, so no node could be replaced."
+    ContractWouldLoseCapacity "E_CONTRACT_WOULD_LOSE_CAPACITY" "A node could not be recreated after removal: neither its own machine nor a free machine meets the pool's new constraints."
+    Capacity "E_CAPACITY" "Too few free machines match the pool's constraints, or maintenance would leave a pool with no available node."
+    DeleteNotProvisioned "E_DELETE_NOT_PROVISIONED" "The cluster is still being provisioned, so it can be aborted but not deleted."
+    AbortAlreadyProvisioned "E_ABORT_ALREADY_PROVISIONED" "The cluster is already provisioned, so it cannot be aborted. It can be deleted, and an update can be paused or rolled back."
+    ForceNotDeleting "E_FORCE_NOT_DELETING" "A force delete was requested for a cluster that is neither Deleting nor Aborting."
+    ForceTooEarly "E_FORCE_TOO_EARLY" "A force delete was requested less than 15 minutes after the deletion or abort began."
+    ForbiddenRole "E_FORBIDDEN_ROLE" "The operation requires an administrator. A force delete requires a tenant admin or project admin."
+    UpdateWhileProvisioning "E_UPDATE_WHILE_PROVISIONING" "The cluster or gateway is still being provisioned, so it cannot be changed yet."
+    Terminating "E_TERMINATING" "The cluster or gateway is being deleted or aborted, so it cannot be changed."
+    Deleted "E_DELETED" "The cluster has already been deleted."
+    RepaveNotApproved "E_REPAVE_NOT_APPROVED" "There is no pending repave to approve or revert. In a preview, a repave is still waiting for approval."
+    PcgInUse "E_PCG_IN_USE" "The gateway cannot be deleted because clusters still use it."
+    PcgShrink "E_PCG_SHRINK" "The request reduces the number of gateway nodes, which is not supported."
+    PcgSize "E_PCG_SIZE" "The gateway size is neither 1 nor 3."
+    PcgResizeBusy "E_PCG_RESIZE_BUSY" "An upgrade or resize of the gateway is already in progress."
+    PcgUnhealthy "E_PCG_UNHEALTHY" "The gateway is not ready, or its etcd has lost quorum."
+    PcgMissing "E_PCG_MISSING" "The gateway does not exist or has been deleted."
+    VersionSkew "E_VERSION_SKEW" "Workers would run a newer Kubernetes version than the control plane, or be more than 3 minor versions behind it."
+    VersionSkip "E_VERSION_SKIP" "The upgrade skips a Kubernetes minor version."
+    Downgrade "E_DOWNGRADE" "The request downgrades the control plane to an earlier Kubernetes minor version."
+    IpShort "E_IP_SHORT" "The subnet has too few free IP addresses."
+    CidrOverlap "E_CIDR_OVERLAP" "Two IP address ranges overlap, such as the pod CIDR and the machine subnet."
+    CidrTooSmall "E_CIDR_TOO_SMALL" "The pod CIDR is too small for the number of nodes, or the service CIDR has fewer than 16 addresses."
+    CidrNotCanonical "E_CIDR_NOT_CANONICAL" "A CIDR has host bits set, such as 10.0.0.1/24 instead of 10.0.0.0/24."
+    NoProxy "E_NO_PROXY" "`proxy.no_proxy` omits a host or range that the gateway must reach directly."
+    VipInCidr "E_VIP_IN_CIDR" "The virtual IP of the API server is inside the pod CIDR or the service CIDR."
+    VipOutsideSubnet "E_VIP_OUTSIDE_SUBNET" "The virtual IP of the API server is outside the machine subnet."
+    StaleInput "E_STALE_INPUT" "The observed state is too old or too incomplete to check the request."
+    PoolLastCp "E_POOL_LAST_CP" "The update removes the cluster's control plane."
+    PoolDuplicate "E_POOL_DUPLICATE" "Two pools in the same cluster have the same name."
+    AzUnknown "E_AZ_UNKNOWN" "A pool names an availability zone in which MAAS has no machines."
+    TaintEffect "E_TAINT_EFFECT" "A taint's effect is not `NoSchedule`, `PreferNoSchedule` or `NoExecute`."
+    LabelSyntax "E_LABEL_SYNTAX" "The key or value of a label or taint is not valid in Kubernetes."
+    NameTaken "E_NAME_TAKEN" "The name is already in use by a cluster, gateway or cloud account."
+    NotFound "E_NOT_FOUND" "The request names an object that does not exist, such as a cluster, gateway, pool, subnet or image."
+    Limit "E_LIMIT" "A size limit is exceeded, such as the policy's maximum number of clusters, nodes or machines."
+    Unsupported "E_UNSUPPORTED" "This release or the selected back end does not support the field, value or change."
+    UnknownField "E_UNKNOWN_FIELD" "The input contains a field name that is not recognized."
+    DuplicateField "E_DUPLICATE_FIELD" "The same field appears twice."
+    Required "E_REQUIRED" "A required field is missing."
+    Type "E_TYPE" "A value has the wrong type, such as a string where a number is expected."
+    Syntax "E_SYNTAX" "The input is not valid YAML or JSON."
+    Invalid "E_INVALID" "A value has the right type but is not valid for the field."
+    NoSpare "W_NO_SPARE" "No spare machine matches the pool, so an Expand First rolling update will wait for one."
+    MachineUnfit "W_MACHINE_UNFIT" "A free machine matches the pool but cannot be deployed in its current condition."
+    FreeForAMoment "W_FREE_FOR_A_MOMENT" "A machine is briefly Ready in MAAS before it is redeployed, so another MAAS client could allocate it."
+    SmallMemory "W_SMALL_MEMORY" "`min_memory_mib` is implausibly small (probably a value in GiB), or too small for in-memory deployment."
+    IpPeak "W_IP_PEAK" "The subnet has too few free IP addresses for the extra nodes of a rolling update."
+    IpHeadroom "W_IP_HEADROOM" "The subnet will have no free IP address left."
+    PodsShared "W_PODS_SHARED" "The pod CIDRs of two clusters overlap."
+    MaasDefaultSubnet "W_MAAS_DEFAULT_SUBNET" "The default pod CIDR, 192.168.0.0/16, overlaps a MAAS subnet."
+    Orphans "W_ORPHANS" "A force delete does not release the cluster's machines. You must release them manually."
+    CustomRoundedToZero "W_CUSTOM_ROUNDED_TO_ZERO" "`max_surge` and `max_unavailable` both round to 0 nodes, so a `max_unavailable` of 1 is used."
+    ToleranceZero "W_TOLERANCE_ZERO" "During part of the plan, etcd has no quorum or would lose quorum if one more member failed."
+    BelowFloor "W_BELOW_FLOOR" "A pool temporarily has fewer available nodes than its rolling update strategy allows."
+    BelowSize "W_BELOW_SIZE" "A pool temporarily has fewer available nodes than before, within the limit of its rolling update strategy."
+    ZoneSpread "W_ZONE_SPREAD" "After the change, a pool's nodes are spread across fewer zones than before."
+    LeftOut "W_LEFT_OUT" "A field is ignored because it has no equivalent in the back end, or in the document when manifests are imported."
+    WouldWait "W_WOULD_WAIT" "Cluster API will replace a node where the engine's own safety rules would wait, such as a cordoned node."
+    MaxSteps "E_MAX_STEPS" "The preview did not finish within `max_steps` steps."
+    Paused "E_PAUSED" "The preview or operation cannot finish because the cluster is paused."
+    Frozen "E_FROZEN" "The preview cannot finish because the rolling update is suspended after failures or a lack of progress."
+    QuorumLost "E_QUORUM_LOST" "etcd has lost quorum, so the preview cannot finish, or the requested maintenance would make it lose quorum."
+    Stuck "E_STUCK" "The preview stopped making progress before it reached the desired state."
 }
 
 impl Code {
-    /// Whether it is a warning (`W_…`).
+    /// Returns whether this is a warning code (`W_…`).
     #[must_use]
     pub fn is_warning(self) -> bool {
         self.as_str().starts_with('W')
@@ -152,34 +152,35 @@ impl schemars::JsonSchema for Code {
     }
 }
 
-/// How bad a finding is.
+/// Whether a finding is an error or a warning.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// Must be mended.
+    /// A problem that you must fix before you can proceed.
     Error,
-    /// Should be known.
+    /// A risk that does not prevent you from proceeding.
     Warning,
 }
 
-/// One thing to say about a document or a plan.
+/// An error or warning about a document, request or plan.
 #[plain(Eq)]
 pub struct Finding {
-    /// Code.
+    /// Stable code that identifies the problem, such as `E_CAPACITY`.
     pub code: Code,
-    /// Error or warning.
+    /// Whether the finding is an error or a warning.
     pub severity: Severity,
-    /// Where: a JSON pointer, empty for the whole.
+    /// Location of the problem: a JSON pointer into the input, or a cluster or pool path in a plan. Empty if it
+    /// concerns the whole input.
     pub path: String,
-    /// What is the matter.
+    /// Human-readable description of the problem.
     pub message: String,
-    /// What to do.
+    /// Suggested fix. May be empty.
     pub hint: String,
-    /// The values in the message.
+    /// The values in the message, in machine-readable form.
     pub args: Args,
 }
 
 impl Finding {
-    /// A finding whose severity follows from its code.
+    /// Creates a finding. It is a warning for a `W_…` code, and an error otherwise.
     pub fn new(code: Code, path: impl Into<String>, message: impl Into<String>) -> Self {
         let severity = if code.is_warning() {
             Severity::Warning
@@ -196,7 +197,7 @@ impl Finding {
         }
     }
 
-    /// All of it at once: what is the matter where, what to do, and the values in the message.
+    /// Creates a finding with a hint and arguments.
     pub(crate) fn full(
         code: Code,
         path: impl Into<String>,
@@ -207,16 +208,16 @@ impl Finding {
         Self::new(code, path, message).hint(hint).args(args)
     }
 
-    /// A warning, though its code is that of an error.
+    /// Downgrades the finding to a warning, keeping its code.
     pub(crate) fn warning(mut self) -> Self {
         self.severity = Severity::Warning;
         self
     }
 }
 
-/// A list to which findings are added.
+/// A collection that accepts findings.
 pub(crate) trait Findings: Extend<Finding> {
-    /// Adds [`Finding::full`].
+    /// Adds a finding built by [`Finding::full`].
     fn add(
         &mut self,
         code: Code,
@@ -234,21 +235,21 @@ impl Findings for Vec<Finding> {}
 macro_rules! with_hint_and_arguments {
     ($($type:ty)*) => {$(
         impl $type {
-            /// With this hint.
+            /// Sets the suggested fix.
             #[must_use]
             pub fn hint(mut self, hint: impl Into<String>) -> Self {
                 self.hint = hint.into();
                 self
             }
 
-            /// With this argument.
+            /// Adds a named value to `args`.
             #[must_use]
             pub fn arg(mut self, name: &str, value: impl Into<serde_json::Value>) -> Self {
                 self.args.insert(name.to_owned(), value.into());
                 self
             }
 
-            /// With these arguments, too.
+            /// Adds several named values to `args`.
             pub(crate) fn args(mut self, args: Args) -> Self {
                 self.args.extend(args);
                 self
@@ -272,23 +273,23 @@ impl fmt::Display for Finding {
     }
 }
 
-/// Why a request was not accepted.
+/// Error that explains why the engine rejected a request or could not parse its input.
 #[plain(Eq, thiserror::Error)]
 pub struct Refusal {
-    /// Code.
+    /// Stable code that identifies the problem, such as `E_CAPACITY`.
     pub code: Code,
-    /// What is the matter.
+    /// Human-readable description of the problem.
     pub message: String,
-    /// The values in the message.
+    /// The values in the message, in machine-readable form.
     pub args: Args,
-    /// What to do.
+    /// Suggested fix. May be empty.
     pub hint: String,
-    /// The same request may be accepted after this many milliseconds.
+    /// Time after which the same request may succeed, in milliseconds. Absent if no such time is known.
     pub retry_after_ms: Option<u64>,
 }
 
 impl Refusal {
-    /// A refusal.
+    /// Creates an error with this code and message, and no hint or arguments.
     pub fn new(code: Code, message: impl Into<String>) -> Self {
         Self {
             code,
@@ -299,7 +300,7 @@ impl Refusal {
         }
     }
 
-    /// Worth repeating after this many milliseconds.
+    /// Sets the time after which a retry may succeed, in milliseconds.
     #[must_use]
     pub const fn retry_after_ms(mut self, ms: u64) -> Self {
         self.retry_after_ms = Some(ms);
@@ -307,7 +308,7 @@ impl Refusal {
     }
 }
 
-/// An aligned table: code, message, hint, the time to wait, each argument.
+/// Formats the code and message, followed by a table of the hint, retry delay and arguments.
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_line!(f, "{}: {}", self.code, self.message)?;
@@ -325,16 +326,16 @@ impl fmt::Display for Refusal {
     }
 }
 
-/// An accepted request.
+/// The result of an accepted request: the new desired state and any warnings.
 #[plain(Default, Eq)]
 pub struct Admission {
-    /// What is wanted now.
+    /// The desired state with the request applied. Store it as `World.desired`.
     pub desired: Desired,
-    /// What should be known.
+    /// Warnings that did not prevent the request from being accepted.
     pub warnings: Vec<Finding>,
 }
 
-/// `accepted`, and a line for each warning.
+/// Formats the result as `accepted`, followed by one line per warning.
 impl fmt::Display for Admission {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("accepted")?;

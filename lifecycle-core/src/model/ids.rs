@@ -1,14 +1,17 @@
-//! Names and keys.
+//! Identifiers and map keys.
 use crate::prelude::*;
 
-/// A name: `[a-z0-9-]{1,63}`. Clusters and gateways share one name space; pools are unique in their cluster, nodes too. MAAS system ids and
-/// subnet ids use the same alphabet in practice and are taken as they come.
+/// Name of a cluster, gateway, pool or node: 1 to 63 lowercase letters, digits and dashes.
+///
+/// Clusters and gateways share one namespace. Pool and node names are unique within their cluster. MAAS system IDs and
+/// subnet IDs are not validated.
 pub type Id = String;
 
-/// An opaque revision: the host hashes that part of a pool's template whose change needs a new node.
+/// A revision: an opaque hash of the pool settings that can only be changed by replacing a node. The caller computes
+/// it.
 pub type Rev = String;
 
-/// Whether `s` is a well-formed [`Id`].
+/// Returns whether `s` is a valid [`Id`]: 1 to 63 lowercase letters, digits and dashes.
 #[must_use]
 pub fn is_id(s: &str) -> bool {
     (1..=63).contains(&s.len())
@@ -16,12 +19,13 @@ pub fn is_id(s: &str) -> bool {
             .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-')
 }
 
-/// A name as it may be printed, whatever was given as one.
+/// Makes an untrusted name safe to print: removes control characters and keeps at most 64 characters.
 pub(crate) fn shown(id: &str) -> String {
     id.chars().filter(|c| !c.is_control()).take(64).collect()
 }
 
-/// The key of a pool in [`Memory::pools`](crate::Memory::pools) and in a [`Plan`](crate::Plan): `"{cluster}/{pool}"`; of a node likewise.
+/// Returns `{cluster}/{pool}`, the key of a pool in [`Memory::pools`](crate::Memory::pools) and in a
+/// [`Plan`](crate::Plan). Node keys have the same form.
 #[must_use]
 pub fn cluster_pool_key(cluster: &str, pool: &str) -> String {
     [cluster, "/", pool].concat()

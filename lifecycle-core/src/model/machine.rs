@@ -1,68 +1,71 @@
-//! A MAAS machine as observed, and what a pool asks of it.
+//! Observed MAAS machines, and the constraints that pools place on them.
 
 use serde_json::Value;
 
 use crate::prelude::*;
 use crate::{Id, MachineStatus, Millis, PoolSpec, Power};
 
-/// A MAAS machine.
+/// Observed state of a MAAS machine: its status, hardware, location and owner.
 #[plain(Default, Eq)]
 pub struct Machine {
-    /// MAAS's id.
+    /// MAAS system ID of the machine.
     pub system_id: String,
-    /// Host name.
+    /// Hostname of the machine in MAAS.
     #[or_default]
     pub hostname: String,
-    /// MAAS's status.
+    /// MAAS status, such as `ready` or `deployed`.
     pub status: MachineStatus,
-    /// Since when, if the host knows (MAAS does not say).
+    /// Time at which the machine entered this status, in milliseconds since the Unix epoch. MAAS does not report it, so
+    /// it is only set if the caller tracks it.
     pub status_since_ms: Option<Millis>,
-    /// Locked in MAAS: never touched.
+    /// Whether the machine is locked in MAAS. The engine never changes a locked machine.
     #[or_default]
     pub locked: bool,
-    /// Zone.
+    /// Name of the machine's MAAS availability zone.
     #[or_default]
     pub zone: String,
-    /// Resource pool.
+    /// Name of the machine's MAAS resource pool.
     #[or_default]
     pub resource_pool: String,
-    /// Architecture, as MAAS writes it (`amd64/generic`).
+    /// CPU architecture in MAAS notation, such as `amd64/generic`.
     #[or_default]
     pub arch: String,
-    /// CPU cores.
+    /// Number of CPU cores.
     #[or_default]
     pub cpu: u32,
-    /// Memory.
+    /// Memory, in MiB.
     #[or_default]
     pub mem_mib: u32,
-    /// Disks, the boot disk first.
+    /// Size of each disk in GB, with the boot disk first.
     #[or_default]
     pub disk_gb: Vec<u32>,
-    /// Tags.
+    /// Names of the machine's MAAS tags.
     #[or_default]
     pub tags: Vec<String>,
-    /// Power.
+    /// Power state that MAAS reports.
     #[or_default]
     pub power: Power,
-    /// Whose it is, as our hosts wrote it into agent name and annotations; never MAAS's owner name.
+    /// The cluster, pool and node that use the machine, as recorded in its MAAS agent name and workload annotations.
+    /// This is not the MAAS user who owns it.
     pub owner: Option<Owner>,
-    /// Why nobody may take it for some time, though it is free or will be. The engine remembers it.
+    /// Temporarily prevents the engine from allocating the machine. The engine remembers the exclusion until it
+    /// expires.
     pub excluded: Option<Exclusion>,
-    /// What it is reserved for: only pools with the same reservation take it.
+    /// Name of the reservation that the machine belongs to. Only pools with the same `reservation` can allocate it.
     pub reservation: Option<String>,
 }
 
-/// Why a machine is not to be taken, and for how long.
+/// A temporary ban on allocating a machine, set by the caller.
 #[plain(Eq, PartialOrd, Ord)]
 pub struct Exclusion {
-    /// Why, as a sentence goes on: `an operator has removed it`.
+    /// Reason for the exclusion, as a clause for use in messages, such as `an operator has removed it`.
     pub why: String,
-    /// When it ends.
+    /// Time at which the exclusion ends, in milliseconds since the Unix epoch.
     pub until_ms: Millis,
 }
 
 impl Machine {
-    /// A ready machine in resource pool `default`, powered off, without an owner.
+    /// Creates a Ready, powered-off, unowned amd64 machine in the MAAS resource pool `default`.
     pub fn ready(
         system_id: impl Into<String>,
         zone: impl Into<String>,
@@ -91,7 +94,7 @@ impl Machine {
         }
     }
 
-    /// A machine that has what the pool asks for, and no more.
+    /// Creates a hypothetical machine that exactly meets the pool's constraints.
     pub(crate) fn just_fits(pool: &PoolSpec, zone: Option<&str>) -> Self {
         let zone = zone.or(pool.azs.first().map(String::as_str));
         let zone = zone.unwrap_or("default");
@@ -105,14 +108,14 @@ impl Machine {
         m
     }
 
-    /// Whether the machine meets every constraint of the pool; says nothing about whether it is free.
+    /// Returns whether the machine meets all of the pool's constraints. Does not check whether the machine is free.
     #[must_use]
     pub fn fits(&self, pool: &PoolSpec) -> bool {
         let mut all = Constraint::OF_MACHINES.iter();
         !all.any(|why| why.is_missed(self, pool))
     }
 
-    /// Every constraint of the pool that it misses.
+    /// Iterates over the pool's constraints that the machine does not meet.
     pub(crate) fn misses<'m>(&'m self, pool: &'m PoolSpec) -> impl Iterator<Item = Constraint> {
         let all = Constraint::OF_MACHINES.into_iter();
         all.filter(|why| why.is_missed(self, pool))
@@ -123,41 +126,41 @@ impl Machine {
     }
 }
 
-/// Why a machine is not for a pool.
+/// A reason why a machine cannot be allocated to a pool.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum Constraint {
-    /// Not Ready in MAAS.
+    /// The machine is not Ready in MAAS.
     Status,
-    /// Locked in MAAS.
+    /// The machine is locked in MAAS.
     Locked,
-    /// It belongs to a cluster, or is about to.
+    /// The machine belongs to a cluster, or is being allocated to one.
     Owner,
-    /// Tagged for maintenance, or asked for.
+    /// The machine has the maintenance tag, or is covered by a maintenance request.
     Maintenance,
-    /// It failed lately and is left alone for a while.
+    /// The machine is quarantined after a recent failure.
     Quarantine,
-    /// Its host excludes it for a while.
+    /// The caller has temporarily excluded the machine.
     Excluded,
-    /// It is reserved for other pools, or the pool takes only machines that are reserved for it.
+    /// The machine's `reservation` differs from the pool's.
     Reservation,
-    /// Another resource pool.
+    /// The machine is in a different MAAS resource pool.
     ResourcePool,
-    /// Another zone.
+    /// The machine is not in one of the pool's availability zones.
     Zone,
-    /// Too few CPU cores.
+    /// The machine has too few CPU cores.
     Cpu,
-    /// Too little memory.
+    /// The machine has too little memory.
     Memory,
-    /// Too small a boot disk.
+    /// The machine's boot disk is too small.
     Disk,
-    /// Another architecture.
+    /// The machine has a different CPU architecture.
     Arch,
-    /// A tag is missing.
+    /// The machine lacks a required tag.
     Tags,
 }
 
 impl Constraint {
-    /// As a sentence about machines goes on: `3 in another zone`.
+    /// Returns a phrase that follows a machine count in messages, such as `in another zone`.
     #[must_use]
     pub const fn text(self) -> &'static str {
         match self {
@@ -178,7 +181,7 @@ impl Constraint {
         }
     }
 
-    /// What a machine must be like, in the order in which it is asked.
+    /// The constraints that depend on the pool, in the order in which they are checked.
     const OF_MACHINES: [Self; 8] = [
         Self::Reservation,
         Self::ResourcePool,
@@ -213,7 +216,7 @@ impl Constraint {
         }
     }
 
-    /// What the machine has of what it misses, and what the pool needs: for the sentence, and as they are.
+    /// Returns the machine's value and the pool's required value for this constraint, each as text and as JSON.
     pub(crate) fn misfit(
         self,
         machine: &Machine,
@@ -258,7 +261,7 @@ impl Constraint {
         }
     }
 
-    /// Machines that miss this alone, as a sentence calls them: `without the tag gpu`.
+    /// Describes machines that fail this constraint of the pool, such as `without the tags gpu`.
     pub(crate) fn lack(self, pool: &PoolSpec) -> String {
         let arch = pool.arch.as_deref().unwrap_or_default();
         match self {
@@ -279,13 +282,13 @@ impl Constraint {
 }
 
 impl PoolSpec {
-    /// Where its machines come from, in words: `resource pool gpu`, or `any resource pool`.
+    /// Describes the pool's MAAS resource pool for messages, such as `resource pool gpu` or `any resource pool`.
     #[must_use]
     pub fn source(&self) -> String {
         self.from("resource pool")
     }
 
-    /// The same with another word for it.
+    /// Like `source`, but with `called` in place of the words "resource pool".
     pub(crate) fn from(&self, called: &str) -> String {
         match &*self.resource_pool {
             "" => format!("any {called}"),
@@ -293,7 +296,7 @@ impl PoolSpec {
         }
     }
 
-    /// What it asks of a machine, and how it gives it back: pools of one kind take the same machines.
+    /// Returns a key of the pool's constraints and erase mode. Pools with equal keys can use the same machines.
     pub(crate) fn kind(&self) -> impl Ord + use<'_> {
         let limits = (self.min_cpu, self.min_mem_mib, self.min_disk_gb);
         let erase = self.erase as u8;
@@ -303,13 +306,13 @@ impl PoolSpec {
     }
 }
 
-/// Whose a machine is.
+/// The cluster, pool and node that a machine is allocated to.
 #[plain(Eq, PartialOrd, Ord)]
 pub struct Owner {
-    /// Cluster or gateway.
+    /// Name of the cluster or gateway.
     pub cluster: Id,
-    /// Pool.
+    /// Name of the pool, if known.
     pub pool: Option<Id>,
-    /// Node.
+    /// Name of the node, if known.
     pub node: Option<Id>,
 }

@@ -1,87 +1,88 @@
-//! What MAAS says of a machine's life and of its power.
+//! MAAS machine statuses and power states.
 
 use crate::prelude::*;
 
-/// MAAS's machine status, by the lower-case names of its enumeration; its labels (`Failed deployment`) are read, too.
+/// Status of a machine in MAAS. Serialized in snake case (`failed_deployment`). MAAS display names
+/// (`Failed deployment`) are also accepted on input.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum MachineStatus {
-    /// Enlisted.
+    /// The machine is enlisted, but not commissioned yet.
     #[serde(alias = "New")]
     New,
-    /// Being commissioned.
+    /// The machine is being commissioned.
     #[serde(alias = "Commissioning")]
     Commissioning,
     /// Commissioning failed.
     #[serde(alias = "Failed commissioning")]
     FailedCommissioning,
-    /// Not seen any more.
+    /// MAAS can no longer contact the machine.
     #[serde(alias = "Missing")]
     Missing,
-    /// Free: the only status that is capacity.
+    /// The machine is free to be allocated. Only Ready machines count as capacity.
     #[serde(alias = "Ready")]
     Ready,
-    /// Reserved for a user.
+    /// The machine is reserved for a user.
     #[serde(alias = "Reserved")]
     Reserved,
-    /// Deployed.
+    /// The machine is deployed with an operating system.
     #[serde(alias = "Deployed")]
     Deployed,
-    /// Retired.
+    /// The machine has been retired from service.
     #[serde(alias = "Retired")]
     Retired,
-    /// Marked broken by an operator or by MAAS.
+    /// An operator or MAAS has marked the machine as broken.
     #[serde(alias = "Broken")]
     Broken,
-    /// Being deployed.
+    /// The machine is being deployed.
     #[serde(alias = "Deploying")]
     Deploying,
-    /// Allocated to a user.
+    /// The machine is allocated to a user, but not deployed yet.
     #[serde(alias = "Allocated")]
     Allocated,
     /// Deployment failed.
     #[serde(alias = "Failed deployment")]
     FailedDeployment,
-    /// Being released.
+    /// The machine is being released.
     #[serde(alias = "Releasing")]
     Releasing,
-    /// Release failed.
+    /// Releasing the machine failed.
     #[serde(alias = "Releasing failed")]
     FailedReleasing,
-    /// Disks being erased.
+    /// The machine's disks are being erased.
     #[serde(alias = "Disk erasing")]
     DiskErasing,
     /// Disk erasing failed.
     #[serde(alias = "Failed disk erasing")]
     FailedDiskErasing,
-    /// In rescue mode.
+    /// The machine is in rescue mode.
     #[serde(alias = "Rescue mode")]
     RescueMode,
-    /// Entering rescue mode.
+    /// The machine is entering rescue mode.
     #[serde(alias = "Entering rescue mode")]
     EnteringRescueMode,
-    /// Entering rescue mode failed.
+    /// The machine failed to enter rescue mode.
     #[serde(alias = "Failed to enter rescue mode")]
     FailedEnteringRescueMode,
-    /// Leaving rescue mode.
+    /// The machine is exiting rescue mode.
     #[serde(alias = "Exiting rescue mode")]
     ExitingRescueMode,
-    /// Leaving rescue mode failed.
+    /// The machine failed to exit rescue mode.
     #[serde(alias = "Failed to exit rescue mode")]
     FailedExitingRescueMode,
-    /// Being tested.
+    /// MAAS is running hardware tests on the machine.
     #[serde(alias = "Testing")]
     Testing,
-    /// Tests failed.
+    /// The machine failed its hardware tests.
     #[serde(alias = "Failed testing")]
     FailedTesting,
-    /// A status that this version does not know: neither capacity nor touched.
+    /// A status that this release does not recognize. The engine neither allocates nor changes such a machine.
     #[default]
     #[serde(other)]
     Unknown,
 }
 
 impl MachineStatus {
-    /// On its way back into the pool, or stuck there.
+    /// Returns whether the machine is being released or erased, or has failed at one of those steps.
     #[must_use]
     pub const fn is_returning(self) -> bool {
         matches!(
@@ -90,13 +91,15 @@ impl MachineStatus {
         )
     }
 
-    /// Out of service: never released by the engine, never capacity, nobody's.
+    /// Returns whether the machine is Broken, Missing or Retired. The engine treats such a machine as unowned, and
+    /// never allocates or releases it.
     #[must_use]
     pub const fn is_gone(self) -> bool {
         matches!(self, Self::Broken | Self::Missing | Self::Retired)
     }
 
-    /// In an operator's hands; a joined node on it counts as cordoned for maintenance.
+    /// Returns whether the status indicates operator work: commissioning, testing, rescue mode or an unknown status. A
+    /// node on such a machine counts as in maintenance.
     #[must_use]
     pub const fn is_maintenance(self) -> bool {
         matches!(
@@ -114,7 +117,7 @@ impl MachineStatus {
         )
     }
 
-    /// Allocated or reserved: assigned, nothing installed yet.
+    /// Returns whether the machine is Allocated or Reserved, which means assigned but not deployed yet.
     #[must_use]
     pub const fn is_allocated(self) -> bool {
         matches!(self, Self::Allocated | Self::Reserved)
@@ -124,13 +127,13 @@ impl MachineStatus {
 /// A machine's power state.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Power {
-    /// On.
+    /// The machine is powered on.
     On,
-    /// Off.
+    /// The machine is powered off.
     Off,
-    /// The BMC answered with an error.
+    /// The BMC returned an error when MAAS queried the power state.
     Error,
-    /// Not known.
+    /// The power state is unknown.
     #[default]
     #[serde(other)]
     Unknown,

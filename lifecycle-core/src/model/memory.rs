@@ -1,26 +1,28 @@
-//! What a decision asks the host to keep until the next one. Losing it breaks no safety rule; it only makes behaviour better.
+//! State that the caller keeps between decisions. Losing it never breaks a safety rule.
 use super::defaults::{is_num, num};
 use crate::prelude::*;
 use crate::{Id, Millis, Rev};
 
-/// What [`decide`](crate::decide) remembers.
+/// State that [`decide`](crate::decide) carries from one call to the next, such as timers and failure counts.
+///
+/// Copy it from each decision into the next `World`. Losing it is safe, but can delay a force delete or a quarantine.
 #[plain(Eq)]
 pub struct Memory {
-    /// The shape's version: 1.
+    /// Version of this format. Always 1.
     #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
     pub v: u32,
-    /// The highest clock reading so far.
+    /// Highest `now_ms` seen so far, which is used to detect clock jumps.
     pub clock_hwm_ms: Option<Millis>,
-    /// By cluster or gateway.
+    /// State of each cluster and gateway, keyed by name.
     #[or_default]
     pub clusters: BTreeMap<Id, ClusterMemory>,
-    /// By `"cluster/pool"`.
+    /// State of each pool, keyed by `cluster/pool`.
     #[or_default]
     pub pools: BTreeMap<String, PoolMemory>,
-    /// By `"cluster/node"`.
+    /// State of each node, keyed by `cluster/node`.
     #[or_default]
     pub nodes: BTreeMap<String, NodeMemory>,
-    /// By system id.
+    /// State of each machine, keyed by MAAS system ID.
     #[or_default]
     pub machines: BTreeMap<String, MachineMemory>,
 }
@@ -38,99 +40,100 @@ impl Default for Memory {
     }
 }
 
-/// Of a cluster or gateway.
+/// State that the engine remembers about a cluster or gateway.
 #[plain(Default, Eq)]
 pub struct ClusterMemory {
-    /// Since when it is Deleting or Aborting: starts the force-delete clock.
+    /// Time at which the cluster began Deleting or Aborting. The 15-minute wait for a force delete starts at this time.
     pub terminating_since_ms: Option<Millis>,
-    /// Since when an observation lacks so much that it is not believed.
+    /// Time since which the cluster's observations have been too incomplete to trust.
     pub doubted_since_ms: Option<Millis>,
-    /// A running mass-failure stop.
+    /// State of the circuit breaker, if many nodes have failed at once.
     pub mass_failure: Option<MassFailure>,
-    /// Members that belong to no node, by member id: since when.
+    /// etcd members that have no node: the time at which each was first seen, keyed by member ID.
     #[or_default]
     pub ghosts: BTreeMap<String, Millis>,
 }
 
-/// A mass-failure stop.
+/// State of an open circuit breaker, which stops node removals after many nodes fail at once.
 #[plain(Default, Eq)]
 pub struct MassFailure {
-    /// When it began.
+    /// Time at which the circuit breaker opened, in milliseconds since the Unix epoch.
     pub since_ms: Millis,
-    /// Observations running in which it was not so: it ends at 2.
+    /// Number of consecutive observations without the mass failure. The circuit breaker closes at 2.
     #[or_default]
     pub clear: u8,
-    /// The observation counted last.
+    /// Timestamp of the last observation that was counted, so that none is counted twice.
     #[or_default]
     pub as_of_ms: Millis,
 }
 
-/// Of a pool.
+/// State that the engine remembers about a pool.
 #[plain(Default, Eq)]
 pub struct PoolMemory {
-    /// The highest number given to a node.
+    /// Highest number used so far in a node name (`{pool}-{k}`).
     #[or_default]
     pub last_k: u32,
-    /// The size last reached, lowered by a shrink.
+    /// Size at which the pool was last complete. Scaling down lowers it.
     pub reached: Option<u32>,
-    /// The last cancelled drain: starts the hold-off.
+    /// Time at which a drain was last cancelled. Planned drains then wait for the policy's `cancel_hold_s`.
     pub last_cancel_ms: Option<Millis>,
-    /// The rollout under way.
+    /// State of the rolling update in progress, if any.
     pub rollout: Option<RolloutMemory>,
 }
 
-/// Of a rollout.
+/// State that the engine remembers about a pool's rolling update.
 #[plain(Default, Eq)]
 pub struct RolloutMemory {
-    /// Its target.
+    /// Target revision of the rolling update.
     pub revision: Rev,
-    /// When it began.
+    /// Time at which the rolling update began, in milliseconds since the Unix epoch.
     pub started_ms: Millis,
-    /// When a node last became Active or Gone.
+    /// Time of the most recent progress, such as a node becoming active or being removed.
     pub last_progress_ms: Millis,
-    /// Nodes at target that failed since one at target last became Active.
+    /// Number of new nodes that have failed since the last successful node of the target revision.
     #[or_default]
     pub failures: u32,
-    /// The machines they failed on.
+    /// MAAS system IDs of the machines on which new nodes failed.
     #[or_default]
     pub failed_machines: Vec<String>,
-    /// When one last failed.
+    /// Time at which a new node last failed, in milliseconds since the Unix epoch.
     pub failed_ms: Option<Millis>,
-    /// When it was frozen.
+    /// Time at which the rolling update was suspended, in milliseconds since the Unix epoch.
     pub frozen_ms: Option<Millis>,
 }
 
-/// Of a node.
+/// State that the engine remembers about a node.
 #[plain(Default, Eq)]
 pub struct NodeMemory {
-    /// Since when it is not well.
+    /// Time since which the node has been unhealthy, in milliseconds since the Unix epoch.
     pub suspect_since_ms: Option<Millis>,
-    /// When it was last powered on.
+    /// Time at which the engine last powered on the node's machine.
     pub power_on_ms: Option<Millis>,
-    /// When it was last power-cycled.
+    /// Time at which the engine last power-cycled the node's machine.
     pub power_cycle_ms: Option<Millis>,
 }
 
-/// Of a machine.
+/// State that the engine remembers about a machine.
 #[plain(Default, Eq)]
 pub struct MachineMemory {
-    /// When it failed: the last 8.
+    /// Times of the machine's failures in the last 24 hours, up to the 8 most recent.
     #[or_default]
     pub failures: Vec<Millis>,
-    /// Not to be allocated before.
+    /// Time until which the machine must not be allocated, in milliseconds since the Unix epoch.
     pub quarantined_until_ms: Option<Millis>,
-    /// Why its host excludes it until then; absent: it has failed.
+    /// The caller's reason for excluding the machine until `quarantined_until_ms`. Absent if the machine is quarantined
+    /// after a failure.
     pub excluded: Option<String>,
-    /// Since when it is on its way back.
+    /// Time at which the machine's release began, in milliseconds since the Unix epoch.
     pub returning_since_ms: Option<Millis>,
-    /// It did not come back in time.
+    /// Whether the machine's release has failed or exceeded its deadline.
     #[or_default]
     pub stuck: bool,
-    /// Since when it is ours without a node.
+    /// Time since which the machine has been allocated to a cluster without having a node.
     pub orphan_since_ms: Option<Millis>,
-    /// Releases tried.
+    /// Number of times that the release has been retried.
     #[or_default]
     pub tries: u32,
-    /// When a release was last tried.
+    /// Time of the last release retry, in milliseconds since the Unix epoch.
     pub tried_ms: Option<Millis>,
 }

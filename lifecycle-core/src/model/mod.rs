@@ -1,10 +1,19 @@
-//! The data model: what goes into the engine and what comes out, one file per noun.
+//! Input and output types of the engine.
 //!
-//! JSON is snake_case with integers only. Units follow the suffix: `_ms` milliseconds since the epoch (`i64`), `_s` seconds (`u32`), `_mib`
-//! MiB, `_gb` 10⁹ bytes. Unknown fields are refused in what a user asks for ([`Desired`], [`Request`], [`Policy`]) and ignored in what was
-//! observed. In what goes in, and in [`Memory`], a field that equals its default may be absent, and the canonical form
-//! ([`canonical_json`]) leaves it out. An answer has all its fields, empty lists too, but for those that have no value; a [`Guard`] has only the
-//! conditions that are set.
+//! All types serialize to JSON with snake_case field names and integer numbers. A field's suffix gives its unit:
+//!
+//! | Suffix | Unit |
+//! |---|---|
+//! | `_ms` | milliseconds, counted from the Unix epoch for timestamps (`i64`) |
+//! | `_s` | seconds (`u32`) |
+//! | `_mib` | MiB |
+//! | `_gb` | GB (10⁹ bytes) |
+//!
+//! Unknown fields are rejected in user input ([`Desired`], [`Request`], [`Policy`]) and ignored in the observed state.
+//!
+//! In input types and in [`Memory`], you can omit a field that has its default value, and [`canonical_json`] omits it.
+//! Output types include every field that has a value, including empty lists. A [`Guard`] includes only the
+//! preconditions that are set.
 mod action;
 mod args;
 mod canonical;

@@ -1,4 +1,4 @@
-//! Networks: what clusters need of them, what subnets have, and the plan that compares the two.
+//! Network settings of clusters, observed subnets, and the IP address plan that compares them.
 use core::fmt;
 use core::net::IpAddr;
 
@@ -8,26 +8,27 @@ use crate::prelude::*;
 use crate::{Desired, Finding, Id, Policy};
 use ipnet::IpNet;
 
-/// Where a cluster's addresses come from.
+/// Subnet and IP address ranges of a cluster or gateway.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct NetSpec {
-    /// Subnet of the nodes; absent: addresses are not counted.
+    /// ID of the subnet for the nodes. If absent, the engine does not check for free IP addresses.
     pub subnet: Option<Id>,
-    /// Address of the control-plane endpoint.
+    /// Virtual IP address of the control-plane endpoint.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub vip: Option<IpAddr>,
-    /// Pods.
+    /// CIDR for pod IP addresses.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub pod_cidr: Option<IpNet>,
-    /// Services.
+    /// CIDR for service IP addresses.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub service_cidr: Option<IpNet>,
-    /// Prefix length of one node's share of `pod_cidr` (24; for IPv6 write 64).
+    /// Prefix length of the block of `pod_cidr` that each node receives. Use 64 for IPv6. Default: 24.
     #[serde(default = "num8::<24>", skip_serializing_if = "is_num8::<24>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub node_mask: u8,
-    /// Pods are reachable from outside: their ranges must not overlap across clusters.
+    /// Whether pod IP addresses are routed outside the cluster. If so, `pod_cidr` must not overlap that of another
+    /// cluster.
     #[or_default]
     pub routable_pods: bool,
 }
@@ -46,10 +47,11 @@ impl Default for NetSpec {
 }
 
 impl NetSpec {
-    /// Nodes in this subnet.
+    /// Sets the ID of the subnet for the nodes.
     ///
     /// ```
-    /// use lifecycle_core::NetSpec;
+    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+    /// use palette_maas::lifecycle::NetSpec;
     ///
     /// let network = NetSpec::default()
     ///     .subnet("rack-1")
@@ -65,21 +67,21 @@ impl NetSpec {
         self
     }
 
-    /// With this address of the control-plane endpoint.
+    /// Sets the virtual IP address of the control-plane endpoint.
     #[must_use]
     pub const fn vip(mut self, address: IpAddr) -> Self {
         self.vip = Some(address);
         self
     }
 
-    /// Pods in this range.
+    /// Sets the CIDR for pod IP addresses.
     #[must_use]
     pub const fn pod_cidr(mut self, range: IpNet) -> Self {
         self.pod_cidr = Some(range);
         self
     }
 
-    /// Services in this range.
+    /// Sets the CIDR for service IP addresses.
     #[must_use]
     pub const fn service_cidr(mut self, range: IpNet) -> Self {
         self.service_cidr = Some(range);
@@ -87,52 +89,52 @@ impl NetSpec {
     }
 }
 
-/// A MAAS subnet.
+/// Observed state of a MAAS subnet.
 #[plain(Eq)]
 pub struct Subnet {
-    /// Its id.
+    /// ID by which cluster and pool specs refer to the subnet.
     pub id: Id,
-    /// Its range.
+    /// CIDR of the subnet, such as `10.10.0.0/24`.
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub cidr: IpNet,
-    /// Addresses that can still be given out.
+    /// Number of IP addresses that MAAS can still assign.
     #[or_default]
     pub free_ips: u32,
-    /// Gateway address.
+    /// IP address of the subnet's default gateway.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub gateway: Option<IpAddr>,
-    /// Reserved ranges.
+    /// Reserved IP ranges of the subnet, as CIDRs.
     #[or_default]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<String>"))]
     pub reserved: Vec<IpNet>,
 }
 
-/// What [`plan_network`](crate::plan_network) reads.
+/// Input of [`plan_network`](crate::plan_network).
 #[plain(Default, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct NetworkInput {
-    /// Clusters and gateways.
+    /// The clusters and gateways that need IP addresses.
     pub desired: Desired,
-    /// Subnets.
+    /// The MAAS subnets and their numbers of free IP addresses.
     #[or_default]
     pub subnets: Vec<Subnet>,
-    /// Rolling limits that set the peak.
+    /// Policy whose rolling update limits determine the peak number of IP addresses.
     #[or_default]
     pub policy: Policy,
 }
 
-/// Addresses needed and had.
+/// The IP addresses that clusters and gateways need, compared with what their subnets provide.
 #[plain(Default, Eq)]
 pub struct NetworkPlan {
-    /// By cluster or gateway.
+    /// IP addresses needed by each cluster and gateway, keyed by name.
     pub owners: BTreeMap<Id, NetworkOwner>,
-    /// By subnet.
+    /// IP addresses needed in each subnet, keyed by subnet ID.
     pub subnets: BTreeMap<Id, SubnetUse>,
-    /// Overlaps, shortages, warnings.
+    /// Errors and warnings, such as overlapping ranges or too few free IP addresses.
     pub findings: Vec<Finding>,
 }
 
-/// Two aligned tables, addresses by owner and by subnet, then a line for each finding.
+/// Formats the plan as a table by cluster and a table by subnet, followed by one line per finding.
 impl fmt::Display for NetworkPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut owners = Table::headed(&["addresses of", "steady", "peak"]);
@@ -155,22 +157,23 @@ impl fmt::Display for NetworkPlan {
     }
 }
 
-/// Addresses a cluster or gateway needs.
+/// Number of IP addresses that one cluster or gateway needs.
 #[plain(Copy, Default, Eq)]
 pub struct NetworkOwner {
-    /// When nothing is being replaced.
+    /// IP addresses needed when no rolling update is in progress.
     pub steady: u32,
-    /// At most, while rolling.
+    /// Maximum number of IP addresses needed during a rolling update.
     pub peak: u32,
 }
 
-/// Addresses needed of a subnet.
+/// Number of IP addresses needed in one subnet.
 #[plain(Copy, Default, Eq)]
 pub struct SubnetUse {
-    /// When nothing is being replaced.
+    /// IP addresses needed when no rolling update is in progress.
     pub steady: u32,
-    /// At most, while rolling.
+    /// Maximum number of IP addresses needed during a rolling update.
     pub peak: u32,
-    /// Free addresses and those in use, less the peak; 0 for a subnet that was not handed in, of which no addresses are counted.
+    /// IP addresses that remain free at the peak, or a negative number for a shortage. Always 0 for a subnet that was
+    /// not in the input.
     pub headroom: i32,
 }

@@ -1,4 +1,5 @@
-//! What was seen. Unknown fields are ignored, unknown values are taken for the worst case.
+//! Observed state of MAAS, Kubernetes and etcd. Unknown fields are ignored, and unknown values are treated as the worst
+//! case.
 use core::net::IpAddr;
 
 use serde::Deserialize;
@@ -7,39 +8,40 @@ use super::defaults::{is_yes, yes};
 use crate::prelude::*;
 use crate::{Id, Machine, Millis, PendingAction, Rev, Subnet, Tri, Version};
 
-/// One observation of the whole fleet.
+/// A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision.
 #[plain(Default, Eq)]
 pub struct Observed {
-    /// The server's clock, taken before the first read.
+    /// Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read.
     pub as_of_ms: Millis,
-    /// MAAS machines.
+    /// All MAAS machines, both free and in use.
     #[or_default]
     pub machines: Vec<Machine>,
-    /// Nodes of clusters and gateways.
+    /// Nodes of all clusters and gateways.
     #[or_default]
     pub nodes: Vec<Node>,
-    /// etcd by cluster or gateway.
+    /// State of etcd, keyed by cluster or gateway name.
     #[or_default]
     pub etcd: BTreeMap<Id, EtcdView>,
-    /// Records of clusters and gateways.
+    /// Stored record of each cluster and gateway, keyed by name.
     #[or_default]
     pub clusters: BTreeMap<Id, ClusterObs>,
-    /// Gateways that Palette manages.
+    /// State of each Palette-managed gateway, keyed by name.
     #[or_default]
     pub pcgs: BTreeMap<Id, PcgObs>,
-    /// Subnets; of one that is not listed the addresses are not counted.
+    /// MAAS subnets. The engine does not check for free IP addresses in a subnet that is not listed.
     #[or_default]
     pub subnets: Vec<Subnet>,
-    /// What could not be read this time: `machines`, `nodes/<cluster>`, `etcd/<cluster>`. Nothing follows from its absence above.
+    /// Sources that could not be read: `machines`, `nodes/<cluster>` or `etcd/<cluster>`. The engine draws no
+    /// conclusions from data that is missing from these sources.
     #[or_default]
     pub unread: BTreeSet<String>,
-    /// Actions whose call has begun and is not yet reflected above.
+    /// Actions that the caller has started, and whose effects are not in this snapshot yet.
     #[or_default]
     pub pending: Vec<PendingAction>,
 }
 
 impl Observed {
-    /// Where the machine is in its list; a list that is sorted by system id, as a simulation's is, is looked through faster.
+    /// Returns the machine's index. The lookup is faster if the list is sorted by system ID, as it is in a simulation.
     pub(crate) fn machine_at(&self, system_id: &str) -> Option<usize> {
         let list = &self.machines;
         let at = list.partition_point(|m| m.system_id.as_str() < system_id);
@@ -50,7 +52,7 @@ impl Observed {
         }
     }
 
-    /// Where the node is in its list; one that is sorted by cluster and id is looked through faster.
+    /// Returns the node's index. The lookup is faster if the list is sorted by cluster and ID.
     pub(crate) fn node_at(&self, cluster: &str, id: &str) -> Option<usize> {
         let at = self.node_place(cluster, id);
         let is_it = |n: &Node| n.id == id && n.cluster == cluster;
@@ -60,27 +62,28 @@ impl Observed {
         }
     }
 
-    /// Where the node belongs in a list sorted by cluster and id.
+    /// Returns the node's insertion index in a list that is sorted by cluster and ID.
     pub(crate) fn node_place(&self, cluster: &str, id: &str) -> usize {
         self.nodes
             .partition_point(|n| (n.cluster.as_str(), n.id.as_str()) < (cluster, id))
     }
 }
 
-/// A node: a machine's part in a cluster, from its allocation on.
+/// Observed state of a node. For the engine, a node exists as soon as its machine is allocated, before it joins
+/// Kubernetes.
 #[plain(Default, Eq)]
 pub struct Node {
-    /// Its name, unique in its cluster: `"{pool}-{k}"`.
+    /// Name of the node in the form `{pool}-{k}`, unique in its cluster.
     pub id: Id,
-    /// Its cluster or gateway.
+    /// Name of the cluster or gateway that the node belongs to.
     pub cluster: Id,
-    /// Its pool.
+    /// Name of the pool that the node belongs to.
     pub pool: Id,
-    /// Its machine.
+    /// MAAS system ID of the node's machine.
     pub system_id: Option<String>,
-    /// What it was made from.
+    /// Revision (configuration hash) that the node was deployed with.
     pub revision: Option<Rev>,
-    /// Its kubelet's version; an unreadable one counts as absent.
+    /// Version of the node's kubelet. A value that cannot be parsed is treated as absent.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
@@ -88,47 +91,49 @@ pub struct Node {
     )]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Version>"))]
     pub k8s_version: Option<Version>,
-    /// When its machine was allocated (an annotation).
+    /// Time at which the node's machine was allocated, in milliseconds since the Unix epoch. Stored in an annotation.
     #[or_default]
     pub created_ms: Millis,
-    /// When it first settled (an annotation that the engine records).
+    /// Time at which the node had first stayed Ready for the policy's `settle_s`. A `Record` action stores it in an
+    /// annotation.
     pub joined_ms: Option<Millis>,
-    /// Its zone.
+    /// MAAS availability zone of the node.
     pub zone: Option<String>,
-    /// Whether a Kubernetes node object exists.
+    /// Whether a Kubernetes Node object exists for the node. Default: `true`.
     #[serde(default = "yes", skip_serializing_if = "is_yes")]
     pub object: bool,
-    /// The Ready condition.
+    /// Status of the node's Ready condition: true, false or unknown.
     #[or_default]
     pub ready: Tri,
-    /// When `ready` last changed.
+    /// Time at which `ready` last changed, in milliseconds since the Unix epoch.
     pub ready_since_ms: Option<Millis>,
-    /// Unschedulable.
+    /// Whether the node is cordoned (unschedulable).
     #[or_default]
     pub cordoned: bool,
-    /// What an operator said about it.
+    /// Whether an operator has locked the node or put it into maintenance.
     #[or_default]
     pub maintenance: Maintenance,
-    /// Why it is not ready, if its host finds that out itself. The host then decides how long that may last: the engine neither restarts the machine nor
-    /// gives it up.
+    /// Reason why the node is not ready, if the caller runs its own health checks. While this is set, the engine
+    /// neither restarts nor replaces the machine: the caller decides how long to wait.
     pub unready: Option<String>,
-    /// Why it will not become ready any more, if its host knows that of a new node: its machine is given back.
+    /// Reason why a new node will never become ready. Setting it makes the engine release the node's machine.
     pub failed: Option<String>,
-    /// Why it has to go, whatever it was made from: it is replaced when an outdated node would be.
+    /// Reason to replace the node regardless of its revision. Setting it makes the engine treat the node as outdated.
     pub must_go: Option<String>,
-    /// Why it stays for now, in words that follow `it is`, such as `kept until its backup has ended`: it is left alone as a locked node is.
+    /// Reason to keep the node for now. Setting it makes the engine treat the node as locked. The text follows "it is"
+    /// in messages, such as `kept until its backup has ended`.
     pub must_stay: Option<String>,
-    /// Whether it serves the control-plane endpoint; absent: the host has no endpoint to manage.
+    /// Whether the node is attached to the control-plane endpoint. Absent if the caller does not manage an endpoint.
     pub endpoint_attached: Option<bool>,
-    /// Labels and taints it carries, hashed.
+    /// Hash of the node's current labels and taints.
     pub inplace_revision: Option<Rev>,
-    /// Its drain.
+    /// State of the node's drain, if one has started.
     #[or_default]
     pub drain: Drain,
 }
 
 impl Node {
-    /// A node that was just created in this pool: no machine, not joined, readiness unknown.
+    /// Creates a node in the given pool. It has no machine, has not joined, and has unknown readiness.
     pub fn new(cluster: impl Into<Id>, pool: impl Into<Id>, id: impl Into<Id>) -> Self {
         Self {
             id: id.into(),
@@ -140,90 +145,90 @@ impl Node {
     }
 }
 
-/// What an operator said about a node.
+/// An operator's override for a node.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Maintenance {
-    /// Nothing.
+    /// No override is set.
     #[default]
     None,
-    /// Never touch it; it counts as available if ready.
+    /// The engine must not change the node. The node still counts as available if it is Ready.
     Locked,
-    /// In maintenance: unavailable, taken first when outdated. Also what an unknown value means.
+    /// The node is in maintenance and counts as unavailable. Unrecognized values are also treated this way.
     #[serde(other)]
     Cordoned,
 }
 
-/// A node's drain.
+/// Observed state of a node's drain.
 #[plain(Default, Eq)]
 pub struct Drain {
-    /// Who drains it.
+    /// Whether the engine or an operator started the drain.
     #[or_default]
     pub by: DrainBy,
-    /// How far it is.
+    /// Whether the drain is running, blocked or done.
     #[or_default]
     pub state: DrainState,
-    /// When it began.
+    /// Time at which the drain began, in milliseconds since the Unix epoch.
     pub started_ms: Option<Millis>,
-    /// Pods still to be evicted.
+    /// Number of pods that still have to be evicted.
     #[or_default]
     pub pods_left: u32,
-    /// Which they are: `namespace/name`.
+    /// Pods that still have to be evicted, as `namespace/name`.
     #[or_default]
     pub pods: Vec<String>,
-    /// What blocks it: `pdb namespace/name`.
+    /// What is blocking the drain, such as `pdb namespace/name` for a PodDisruptionBudget.
     pub blocker: Option<String>,
 }
 
-/// Who drains a node.
+/// Who started a node's drain.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum DrainBy {
-    /// Nobody.
+    /// The node is not being drained.
     #[default]
     None,
-    /// The engine's host.
+    /// The caller started the drain for an engine action.
     Engine,
-    /// An operator, or somebody unknown: left alone.
+    /// An operator or an unknown party started the drain. The engine does not change such a node.
     #[serde(other)]
     Operator,
 }
 
-/// How far a drain is.
+/// Progress of a node's drain.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum DrainState {
-    /// Finished.
+    /// All pods have been evicted.
     Done,
-    /// Held up.
+    /// An eviction is blocked, for example by a PodDisruptionBudget.
     Blocked,
-    /// Running.
+    /// Pods are being evicted.
     #[default]
     #[serde(other)]
     Running,
 }
 
-/// What etcd said of itself.
+/// Observed membership and health of a cluster's etcd.
 #[plain(Default, Eq)]
 pub struct EtcdView {
-    /// When.
+    /// Time at which etcd was queried, in milliseconds since the Unix epoch.
     pub as_of_ms: Millis,
-    /// Whether it answered.
+    /// Whether etcd responded to the query.
     #[or_default]
     pub reachable: bool,
-    /// Its members.
+    /// The members that etcd reported.
     #[or_default]
     pub members: Vec<EtcdMember>,
 }
 
-/// A member of etcd.
+/// Observed state of one etcd member.
 #[plain(Default, Eq)]
 pub struct EtcdMember {
-    /// Its id.
+    /// etcd's ID for the member.
     pub member_id: String,
-    /// Its name; empty: not started.
+    /// Name of the member. Empty if the member has not started yet.
     #[or_default]
     pub name: String,
-    /// The node it runs on.
+    /// Name of the node that the member runs on. Default: the node with the same name as the member.
     pub node: Option<Id>,
-    /// Its peers' addresses.
+    /// IP addresses from the member's peer URLs.
     #[serde(
         default,
         skip_serializing_if = "Vec::is_empty",
@@ -231,88 +236,91 @@ pub struct EtcdMember {
     )]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<String>"))]
     pub peer_ips: Vec<IpAddr>,
-    /// Not a voter yet.
+    /// Whether the member is a learner, which does not vote yet.
     #[or_default]
     pub learner: bool,
-    /// Whether it answers and is in step.
+    /// Whether the member is reachable and in sync with the leader.
     #[or_default]
     pub healthy: Tri,
-    /// Whether it leads.
+    /// Whether the member is the etcd leader.
     #[or_default]
     pub leader: bool,
 }
 
 impl EtcdMember {
-    /// Whether it counts for the majority.
+    /// Returns whether the member is a healthy voter, and so counts toward quorum.
     pub(crate) const fn is_healthy_voter(&self) -> bool {
         !self.learner && self.healthy.is_true()
     }
 }
 
-/// What is no address (a host name) is left out: one member's strange peer must not stop the whole fleet.
+/// Deserializes IP addresses and skips hostnames, so that one unusual peer URL does not make the whole observation
+/// invalid.
 fn addresses<'de, D: serde::Deserializer<'de>>(d: D) -> Result<Vec<IpAddr>, D::Error> {
     let texts = Vec::<String>::deserialize(d)?;
     Ok(texts.iter().filter_map(|text| text.parse().ok()).collect())
 }
 
-/// The record of a cluster or gateway.
+/// Stored record of a cluster or gateway: its reported state and lifecycle timestamps.
 #[plain(Default, Eq)]
 pub struct ClusterObs {
-    /// Palette's state; for an engine-managed cluster only `deleted`.
+    /// State that Palette reports. For an engine-managed cluster, the only value is `deleted`.
     pub state: Option<String>,
-    /// Palette's message.
+    /// Status or error message that Palette reports.
     pub message: Option<String>,
-    /// The init node's API server has answered once; never taken back.
+    /// Whether the API server of the first control-plane node has ever responded. Once true, it stays true.
     #[or_default]
     pub initialized: bool,
-    /// When all pools were first complete.
+    /// Time at which all pools were first complete, in milliseconds since the Unix epoch.
     pub provisioned_ms: Option<Millis>,
-    /// When the running update began.
+    /// Time at which the current update began, in milliseconds since the Unix epoch.
     pub update_started_ms: Option<Millis>,
-    /// When its deletion began.
+    /// Time at which the deletion began, in milliseconds since the Unix epoch.
     pub deletion_started_ms: Option<Millis>,
-    /// When its abort began.
+    /// Time at which the abort began, in milliseconds since the Unix epoch.
     pub abort_started_ms: Option<Millis>,
-    /// What its storage has to finish before another node may go, such as `ceph: 12 placement groups degraded`.
+    /// Description of a storage rebuild in progress, such as `ceph: 12 placement groups degraded`. While this is set,
+    /// the engine drains and releases no further healthy nodes.
     pub rebuilding: Option<String>,
-    /// The request whose cluster this is the record of: a name may be used again.
+    /// Request time of the cluster that this record belongs to. It distinguishes clusters that reuse a name.
     pub requested_ms: Option<Millis>,
-    /// Machines left behind by a force delete, this cluster's or that of an earlier one of its name.
+    /// MAAS system IDs of the machines that a force delete left unreleased, including those of earlier clusters with
+    /// the same name.
     #[or_default]
     pub orphans: Vec<String>,
 }
 
 impl ClusterObs {
-    /// Whether Palette says that it runs, which it says all through an update too.
+    /// Returns whether Palette reports the cluster as running or updating.
     pub(crate) fn runs(&self) -> bool {
         let words = ["running", "updating"];
         let state = self.state.as_deref().unwrap_or_default();
         words.iter().any(|word| state.eq_ignore_ascii_case(word))
     }
 
-    /// Whether it is recorded as deleted.
+    /// Returns whether the cluster is recorded as deleted.
     pub(crate) fn is_deleted(&self) -> bool {
         is_deleted(self.state.as_deref())
     }
 }
 
-/// Whether this word for a state says so.
+/// Returns whether the state is `deleted`, ignoring case.
 pub(crate) fn is_deleted(state: Option<&str>) -> bool {
     state.is_some_and(|word| word.eq_ignore_ascii_case("deleted"))
 }
 
-/// A gateway that Palette manages, as Palette reports it.
+/// State of a Palette-managed gateway, as reported by Palette.
 #[plain(Default, Eq)]
 pub struct PcgObs {
-    /// Palette's state.
+    /// State that Palette reports, such as `running`.
     pub state: Option<String>,
-    /// Whether it is healthy.
+    /// Whether Palette reports the gateway as healthy.
     #[or_default]
     pub healthy: bool,
-    /// Its nodes.
+    /// Number of gateway nodes.
     #[or_default]
     pub size: u32,
-    /// Its version; an unreadable one counts as absent.
+    /// Version of the gateway. A value that cannot be parsed is treated as absent.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",

@@ -1,4 +1,4 @@
-//! What a request will do, step by step, before it is done.
+//! Options and results of a preview.
 use core::fmt;
 
 use json_reading::write_line;
@@ -7,27 +7,28 @@ use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;
 use crate::{Action, Explain, Finding, Id, Millis, Verb, duration_text};
 
-/// Whose rules a plan follows.
+/// The set of rules that a preview or decision follows.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Planner {
-    /// The engine's.
+    /// The engine's own rules.
     #[default]
     Engine,
-    /// Cluster API's counts: what Palette does.
+    /// A model of Cluster API's rolling update rules, which Palette also follows.
     ClusterApi,
 }
 
-/// How to preview.
+/// Options for `preview`.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewOptions {
-    /// Whose rules; absent: the engine's, or Cluster API's for what Palette manages.
+    /// Rules to simulate. Default: Cluster API's rules for clusters that Palette or Cluster API manages, and the
+    /// engine's rules otherwise.
     pub planner: Option<Planner>,
-    /// Give up after this many steps.
+    /// Maximum number of steps to simulate before the preview fails with `E_MAX_STEPS`. Default: 10000.
     #[serde(default = "num::<10_000>", skip_serializing_if = "is_num::<10_000>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_steps: u32,
-    /// Also compare with the other strategy and with one more spare machine.
+    /// Also simulate the opposite rolling update strategy, and the effect of one more spare machine. Default: `true`.
     #[serde(default = "yes", skip_serializing_if = "is_yes")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub alternatives: bool,
@@ -43,71 +44,73 @@ impl Default for PreviewOptions {
     }
 }
 
-/// What will happen.
+/// The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
+///
+/// Check `feasible` first. If it is false, `blockers` explains why the change cannot finish.
 #[plain(Default, Eq)]
 pub struct Plan {
-    /// Whose rules.
+    /// The rules that were simulated: the engine's or Cluster API's.
     pub planner: Planner,
-    /// Whether it comes to its end.
+    /// Whether the request is accepted and the simulation reaches the desired state.
     pub feasible: bool,
-    /// Why not.
+    /// Errors that prevent the plan from finishing. Empty if the plan is feasible.
     pub blockers: Vec<Finding>,
-    /// What happens when.
+    /// The simulated steps, in chronological order.
     pub steps: Vec<Step>,
-    /// Most machines held at once, by `"cluster/pool"`.
+    /// Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`.
     pub peak_machines: BTreeMap<String, u32>,
-    /// Most addresses used at once beyond those in use at the beginning, by subnet.
+    /// Maximum number of additional IP addresses in use at any time, keyed by subnet ID.
     pub peak_ips: BTreeMap<Id, u32>,
-    /// Fewest nodes available at any time, by `"cluster/pool"`.
+    /// Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`.
     pub min_available: BTreeMap<String, u32>,
-    /// Fewest etcd failures tolerated at any time, by cluster.
+    /// Minimum number of etcd member failures that each cluster can tolerate at any time, keyed by cluster name.
     pub min_etcd_tolerance: BTreeMap<Id, i32>,
-    /// How long, when every step takes its median.
+    /// Estimated duration in seconds, if every step takes its median time.
     pub duration_p50_s: u32,
-    /// How long, when every step takes its 90th percentile.
+    /// Estimated duration in seconds, if every step takes its 90th-percentile time.
     pub duration_p90_s: u32,
-    /// Steps at which Expand First fell back to Contract First.
+    /// Number of times that Expand First fell back to Contract First.
     pub fallbacks_used: u32,
-    /// Machines that were released and taken again.
+    /// Number of times that a released machine is allocated again.
     pub machines_reused: u32,
-    /// What may go wrong meanwhile, and for how long.
+    /// Warnings about the change, such as a period of reduced capacity.
     pub risks: Vec<Finding>,
-    /// The same request done otherwise.
+    /// Results of the same request with the opposite strategy, or with one more spare machine.
     pub alternatives: Vec<Alternative>,
 }
 
-/// What happens at one moment.
+/// One step of a plan: the actions that start at the same simulated time.
 #[plain(Default, Eq)]
 pub struct Step {
-    /// When.
+    /// Simulated time of the step, in milliseconds since the Unix epoch.
     pub at_ms: Millis,
-    /// What.
+    /// Actions that start in this step.
     pub actions: Vec<Action>,
-    /// Why.
+    /// Explanations for the step's actions.
     pub why: Vec<Explain>,
 }
 
-/// What an alternative changes.
+/// How an alternative plan differs from the requested one.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum Change {
-    /// Contract First for Expand First, or the reverse.
+    /// Use Contract First instead of Expand First, or the reverse.
     OtherStrategy,
-    /// One more machine like the smallest that fits.
+    /// Add one spare machine, equal to the smallest machine that matches the pool.
     OneMoreSpare,
 }
 
-/// The same request done otherwise.
+/// Summary of a preview of the same request with a different strategy or one more spare machine.
 #[plain(Eq)]
 pub struct Alternative {
-    /// What is changed.
+    /// How this alternative differs from the requested plan.
     pub change: Change,
-    /// Whether it comes to its end.
+    /// Whether this alternative reaches the desired state.
     pub feasible: bool,
-    /// How long, at the medians.
+    /// Estimated duration in seconds, if every step takes its median time.
     pub duration_p50_s: u32,
-    /// Most machines held at once, by `"cluster/pool"`.
+    /// Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`.
     pub peak_machines: BTreeMap<String, u32>,
-    /// Fewest nodes available at any time, by `"cluster/pool"`.
+    /// Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`.
     pub min_available: BTreeMap<String, u32>,
 }
 
@@ -121,7 +124,19 @@ fn counts(map: &BTreeMap<String, u32>) -> String {
         .join(", ")
 }
 
-/// An aligned table: the figures, then the steps, risks, blockers and alternatives.
+/// Formats the plan as a summary, followed by its steps, risks, blockers and alternatives.
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{ClusterSpec, Machine, PoolSpec, PreviewOptions, Request, World, preview};
+///
+/// let mut world = World::new(1_770_000_000_000);
+/// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));
+/// let request = Request::create(ClusterSpec::new("edge").control_plane(PoolSpec::control_plane("cp", 1)));
+///
+/// let plan = preview(&world, Some(&request), &PreviewOptions::default());
+/// assert!(plan.to_string().starts_with("Plan by engine: feasible"));
+/// ```
 impl fmt::Display for Plan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let planner = match self.planner {

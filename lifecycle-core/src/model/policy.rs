@@ -1,48 +1,50 @@
-//! Limits, tolerances and step times, as data.
+//! Configurable limits, timeouts and step durations of the engine.
 use crate::Erase;
 use crate::prelude::*;
 
-/// What the host may set for a fleet; every field has a default.
+/// Limits, timeouts and step durations that apply to all clusters. Every field has a default.
 #[plain(Eq)]
 #[serde(default, deny_unknown_fields)]
 pub struct Policy {
-    /// An older observation is not acted upon.
+    /// Maximum age of an observation that the engine acts on, in seconds. Default: 600.
     pub observation_max_age_s: u32,
-    /// An older etcd view is Unknown.
+    /// Maximum age of an etcd observation, in seconds. After this, the state of etcd counts as unknown. Default: 120.
     pub etcd_view_max_age_s: u32,
-    /// A new node must be ready this long before it counts.
+    /// Time that a new node must stay Ready before it counts as joined, in seconds. Default: 60.
     pub settle_s: u32,
-    /// A node may be not well this long before anything is done.
+    /// Time that a node may be unhealthy before the engine power-cycles or replaces it, in seconds. Default: 300.
     pub grace_s: u32,
-    /// A drain of an unhealthy node is cut off after this.
+    /// Maximum time to drain an unhealthy node, in seconds. Default: 60.
     pub bad_drain_s: u32,
-    /// After a cancelled drain no voluntary one for this long.
+    /// Time to wait after a cancelled drain before the next planned drain in that pool, in seconds. Default: 600.
     pub cancel_hold_s: u32,
-    /// Worker pools of a cluster that roll at a time.
+    /// Maximum number of worker pools per cluster that are updated at the same time. Default: 1.
     pub max_pools_rolling: u32,
-    /// Clusters being provisioned at a time.
+    /// Maximum number of clusters that are provisioned at the same time. Default: 5.
     pub max_concurrent_provisions: u32,
-    /// Machines being deployed at a time, in the whole fleet.
+    /// Maximum number of machines that are deployed at the same time, across all clusters. Default: 10.
     pub max_concurrent_deploys: u32,
-    /// Failures of new nodes that freeze a rollout.
+    /// Number of failed new nodes after which a rolling update is suspended. Default: 2.
     pub failure_limit: u32,
-    /// Quarantine of a machine after its first failure.
+    /// Quarantine period after a machine's first failure, in seconds. It doubles with each further failure.
+    /// Default: 1800.
     pub quarantine_base_s: u32,
-    /// Longest quarantine.
+    /// Maximum quarantine period, in seconds. Default: 86400.
     pub quarantine_max_s: u32,
-    /// Failures in 24 h after which marking the machine broken is suggested.
+    /// Number of failures within 24 hours after which the engine suggests marking a machine as broken. Default: 3.
     pub suggest_broken_after: u32,
-    /// The MAAS tag of machines that somebody works on: they and their nodes are left alone.
+    /// MAAS tag that marks a machine as in maintenance. The engine skips such machines and their nodes.
+    /// Default: `maintenance`.
     pub maintenance_tag: String,
-    /// Whether unhealthy nodes are powered on, power-cycled and replaced.
+    /// Automatically power on, power-cycle and replace unhealthy nodes. Default: `true`.
     pub remediation: bool,
-    /// Whether a resizing gateway makes creates and deletes wait.
+    /// Delay cluster creations and deletions while their gateway is being resized. Default: `true`.
     pub queue_while_resizing: bool,
-    /// Whether a machine on its way back still holds its address.
+    /// Whether a machine keeps its IP address until its release has finished. Default: `false`.
     pub lease_held_while_returning: bool,
-    /// Largest fleet accepted.
+    /// Maximum numbers of clusters, nodes and machines.
     pub limits: Limits,
-    /// Step times.
+    /// Expected durations and deadlines of steps such as deploying and draining.
     pub timings: Timings,
 }
 
@@ -72,15 +74,15 @@ impl Default for Policy {
     }
 }
 
-/// Largest fleet accepted.
+/// Maximum numbers of clusters, nodes and machines that the engine accepts.
 #[plain(Eq)]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
-    /// Clusters.
+    /// Maximum number of clusters and gateways. Default: 20000.
     pub clusters: u32,
-    /// Nodes.
+    /// Maximum total number of nodes. Default: 200000.
     pub nodes: u32,
-    /// Machines.
+    /// Maximum number of observed machines. Default: 200000.
     pub machines: u32,
 }
 
@@ -94,15 +96,15 @@ impl Default for Limits {
     }
 }
 
-/// How long a step takes.
+/// Expected duration and deadline of one step, such as deploying a machine.
 #[plain(Copy, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct StepTime {
-    /// In half of all cases.
+    /// Median duration, in seconds.
     pub p50_s: u32,
-    /// In nine of ten cases.
+    /// 90th-percentile duration, in seconds.
     pub p90_s: u32,
-    /// After this it has failed.
+    /// Time after which the step counts as failed, in seconds.
     pub deadline_s: u32,
 }
 
@@ -116,46 +118,49 @@ impl StepTime {
     }
 }
 
-/// The medians of these steps, one after the other.
+/// Returns the sum of the median durations of these steps.
 pub(crate) fn p50_s(steps: &[StepTime]) -> u32 {
     steps.iter().fold(0, |s, t| s.saturating_add(t.p50_s))
 }
 
-/// How long a full erase takes, from the disks' sizes.
+/// Disk throughput that is used to estimate how long a full erase takes.
 #[plain(Copy, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct EraseRate {
-    /// MB/s in half of all cases.
+    /// Median throughput, in MB/s.
     pub p50_mb_s: u32,
-    /// MB/s reached in nine of ten cases.
+    /// Throughput that 90% of erases reach, in MB/s.
     pub p90_mb_s: u32,
-    /// The deadline is p90, and at least this.
+    /// Minimum deadline for an erase, in seconds. The deadline is the larger of this value and the 90th-percentile
+    /// duration.
     pub deadline_min_s: u32,
 }
 
-/// Step times, learned by the host.
+/// Expected durations and deadlines of each step, for estimates and timeouts. You can replace the defaults with your
+/// own measurements.
 #[plain(Eq)]
 #[serde(default, deny_unknown_fields)]
 pub struct Timings {
-    /// Allocate a machine.
+    /// Time to allocate a machine.
     pub allocate: StepTime,
-    /// Deploy it (the deadline lies after MAAS's own 30 minutes).
+    /// Time to deploy a machine. The default deadline is longer than MAAS's own 30-minute timeout.
     pub deploy: StepTime,
-    /// From deployed to a node that reports.
+    /// Time from the end of a deployment until the node registers with Kubernetes.
     pub join: StepTime,
-    /// Learner, promotion, ready for `settle_s`.
+    /// Time from registration until the node has been Ready for `settle_s`. For a control-plane node, this includes
+    /// promoting its etcd learner.
     pub settle: StepTime,
-    /// Drain a node.
+    /// Time to drain a node.
     pub drain: StepTime,
-    /// Move the leader, remove the member.
+    /// Time to transfer etcd leadership and remove an etcd member.
     pub remove: StepTime,
-    /// Release a machine.
+    /// Time to release a machine, excluding disk erasure.
     pub release: StepTime,
-    /// Erase quickly.
+    /// Time for a quick disk erase.
     pub quick_erase: StepTime,
-    /// Erase fully.
+    /// Throughput of a secure (full) disk erase.
     pub secure_erase: EraseRate,
-    /// Power on or cycle until the node is ready again.
+    /// Time from powering on or power-cycling a machine until its node is Ready again.
     pub power: StepTime,
 }
 
@@ -181,12 +186,13 @@ impl Default for Timings {
 }
 
 impl Timings {
-    /// From an allocated machine to a node that has settled, in half of all cases.
+    /// Returns the median time from allocating a machine until its node has settled.
     pub(crate) fn creation_p50_s(&self) -> u32 {
         p50_s(&[self.allocate, self.deploy, self.join, self.settle])
     }
 
-    /// How long erasing a machine with `total_gb` of disks takes; nothing for [`Erase::None`].
+    /// Estimates the time to erase a machine whose disks total `total_gb` GB. Returns zero durations for
+    /// [`Erase::None`].
     #[must_use]
     pub fn erase(&self, erase: Erase, total_gb: u32) -> StepTime {
         match erase {

@@ -1,120 +1,125 @@
-//! What a user can ask for.
+//! Requests that change the desired state.
 use crate::prelude::*;
 use crate::{ClusterSpec, Id, MachineSet, PcgSpec, Rev, Role, Version};
 
-/// A user's request, judged by [`admit`](crate::admit) and, accepted, written into [`Desired`](crate::Desired).
+/// A request to change the desired state, such as creating, updating or deleting a cluster.
+///
+/// Pass it to [`preview`](crate::preview()) to simulate it, or to [`admit`](crate::admit) to validate it and get the
+/// new desired state.
 #[plain(Eq)]
 #[serde(tag = "kind", rename_all = "snake_case", deny_unknown_fields)]
 pub enum Request {
     /// Create a cluster.
     Create {
-        /// The cluster.
+        /// Spec of the cluster to create.
         cluster: Box<ClusterSpec>,
-        /// Accept it although machines are short now; it waits.
+        /// If there are too few machines, queue the cluster instead of rejecting the request. Default: `false`.
         #[or_default]
         queue_if_short: bool,
     },
-    /// Change a cluster to this.
+    /// Replace the spec of an existing cluster.
     Update {
-        /// The cluster as it should be.
+        /// The cluster's complete new spec.
         cluster: Box<ClusterSpec>,
     },
     /// Delete a provisioned cluster.
     Delete {
-        /// Cluster.
+        /// Name of the cluster to delete.
         id: Id,
-        /// Who asks.
+        /// Role of the user who makes the request.
         actor_role: Role,
     },
-    /// Stop a cluster that is still being provisioned, and give everything back.
+    /// Cancel the provisioning of a cluster, and release all of its machines.
     Abort {
-        /// Cluster.
+        /// Name of the cluster to abort.
         id: Id,
-        /// Who asks.
+        /// Role of the user who makes the request.
         actor_role: Role,
     },
-    /// Declare a cluster deleted that has been Deleting or Aborting for 15 minutes, leaving orphans.
+    /// Mark a cluster as deleted without releasing its remaining machines. Allowed after it has been Deleting or
+    /// Aborting for 15 minutes.
     ForceDelete {
-        /// Cluster.
+        /// Name of the cluster to force-delete.
         id: Id,
-        /// Who asks: administrators only.
+        /// Role of the user who makes the request. Must be a tenant admin or project admin.
         actor_role: Role,
-        /// Why.
+        /// Free-text reason for the force delete.
         #[or_default]
         reason: String,
     },
-    /// Stop everything voluntary.
+    /// Pause a cluster, so that no nodes are created, replaced or removed.
     Pause {
-        /// Cluster.
+        /// Name of the cluster to pause.
         id: Id,
     },
-    /// Go on; ends a freeze too.
+    /// Resume a paused cluster, and restart any suspended rolling update.
     Resume {
-        /// Cluster.
+        /// Name of the cluster to resume.
         id: Id,
-        /// Only this pool.
+        /// Restart only the suspended rolling update of this pool. Default: all pools.
         pool: Option<Id>,
     },
-    /// Approve a change that replaces nodes.
+    /// Approve a pending repave, which is a change that replaces nodes.
     ApproveRepave {
-        /// Cluster.
+        /// Name of the cluster that has the pending repave.
         id: Id,
     },
-    /// Refuse it.
+    /// Reject a pending repave, so that the nodes stay at the last approved revision.
     RevertRepave {
-        /// Cluster.
+        /// Name of the cluster that has the pending repave.
         id: Id,
     },
-    /// Empty machines and leave them alone, so that somebody can work on them.
+    /// Put machines into maintenance. The engine drains their nodes, and skips them until the maintenance ends.
     BeginMaintenance {
-        /// Which.
+        /// The machines to put into maintenance.
         machines: MachineSet,
     },
-    /// Take them back.
+    /// End the maintenance of machines, which returns their nodes to service.
     EndMaintenance {
-        /// Which.
+        /// The machines to return to service. Must equal the set that began the maintenance.
         machines: MachineSet,
     },
-    /// Confirm that a node is off whose machine cannot tell: what waits for that goes on.
+    /// Confirm that a node is powered off when its BMC cannot report that. The engine can then delete the Node object.
     ConfirmOff {
-        /// Cluster.
+        /// Name of the node's cluster.
         id: Id,
-        /// Node.
+        /// Name of the node that is powered off.
         node: Id,
     },
-    /// Create a gateway.
+    /// Create a Private Cloud Gateway.
     CreatePcg {
-        /// The gateway.
+        /// Spec of the gateway to create.
         pcg: Box<PcgSpec>,
     },
-    /// Change a gateway's size: 1 to 3.
+    /// Scale a gateway from 1 node to 3 nodes.
     ResizePcg {
-        /// Gateway.
+        /// Name of the gateway to resize.
         id: Id,
-        /// Nodes.
+        /// New number of nodes.
         size: u32,
     },
-    /// Upgrade a gateway.
+    /// Upgrade a gateway by replacing its nodes.
     UpgradePcg {
-        /// Gateway.
+        /// Name of the gateway to upgrade.
         id: Id,
-        /// New revision.
+        /// Revision (configuration hash) of the new nodes.
         revision: Rev,
-        /// Its Kubernetes version.
+        /// Kubernetes version of the new nodes. Default: the current version.
         k8s_version: Option<Version>,
     },
-    /// Delete a gateway whose clusters are all deleted.
+    /// Delete a gateway. All clusters that use it must be deleted first.
     DeletePcg {
-        /// Gateway.
+        /// Name of the gateway to delete.
         id: Id,
     },
 }
 
 impl Request {
-    /// Create this cluster; refused if machines are short now.
+    /// Builds a request to create a cluster. The request is rejected if there are too few machines.
     ///
     /// ```
-    /// use lifecycle_core::{ClusterSpec, PoolSpec, Request, Role};
+    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+    /// use palette_maas::lifecycle::{ClusterSpec, PoolSpec, Request, Role};
     ///
     /// let cluster = ClusterSpec::new("edge").control_plane(PoolSpec::control_plane("cp", 1));
     /// assert_eq!(Request::create(cluster).subject(), "edge");
@@ -128,7 +133,7 @@ impl Request {
         }
     }
 
-    /// Create this cluster; if machines are short now, it waits for them.
+    /// Builds a request to create a cluster. If there are too few machines, the cluster waits in a queue.
     #[must_use]
     pub fn create_or_queue(cluster: ClusterSpec) -> Self {
         Self::Create {
@@ -137,26 +142,26 @@ impl Request {
         }
     }
 
-    /// Change a cluster to this.
+    /// Builds a request to replace the spec of an existing cluster.
     #[must_use]
     pub fn update(cluster: ClusterSpec) -> Self {
         let cluster = Box::new(cluster);
         Self::Update { cluster }
     }
 
-    /// Delete a provisioned cluster.
+    /// Builds a request to delete a provisioned cluster.
     pub fn delete(id: impl Into<Id>, actor_role: Role) -> Self {
         let id = id.into();
         Self::Delete { id, actor_role }
     }
 
-    /// Stop a cluster that is still being provisioned.
+    /// Builds a request to cancel the provisioning of a cluster and release its machines.
     pub fn abort(id: impl Into<Id>, actor_role: Role) -> Self {
         let id = id.into();
         Self::Abort { id, actor_role }
     }
 
-    /// Declare a cluster deleted that does not come to its end.
+    /// Builds a request to force-delete a cluster whose deletion is stuck. Its remaining machines are not released.
     pub fn force_delete(id: impl Into<Id>, actor_role: Role, reason: impl Into<String>) -> Self {
         Self::ForceDelete {
             id: id.into(),
@@ -165,46 +170,47 @@ impl Request {
         }
     }
 
-    /// Stop everything voluntary.
+    /// Builds a request to pause a cluster, so that no nodes are created, replaced or removed.
     pub fn pause(id: impl Into<Id>) -> Self {
         Self::Pause { id: id.into() }
     }
 
-    /// Go on with the whole cluster.
+    /// Builds a request to resume a cluster and all of its pools.
     pub fn resume(id: impl Into<Id>) -> Self {
         let id = id.into();
         Self::Resume { id, pool: None }
     }
 
-    /// Approve a change that replaces nodes.
+    /// Builds a request to approve a pending repave, which is a change that replaces nodes.
     pub fn approve_repave(id: impl Into<Id>) -> Self {
         Self::ApproveRepave { id: id.into() }
     }
 
-    /// Refuse it.
+    /// Builds a request to reject a pending repave.
     pub fn revert_repave(id: impl Into<Id>) -> Self {
         Self::RevertRepave { id: id.into() }
     }
 
-    /// Create this gateway.
+    /// Builds a request to create a Private Cloud Gateway.
     #[must_use]
     pub fn create_pcg(pcg: PcgSpec) -> Self {
         let pcg = Box::new(pcg);
         Self::CreatePcg { pcg }
     }
 
-    /// Change a gateway's size.
+    /// Builds a request to change the number of gateway nodes.
     pub fn resize_pcg(id: impl Into<Id>, size: u32) -> Self {
         let id = id.into();
         Self::ResizePcg { id, size }
     }
 
-    /// Delete a gateway whose clusters are all deleted.
+    /// Builds a request to delete a gateway. All clusters that use it must be deleted first.
     pub fn delete_pcg(id: impl Into<Id>) -> Self {
         Self::DeletePcg { id: id.into() }
     }
 
-    /// The cluster or gateway that it is about; empty for maintenance, which is about machines.
+    /// Returns the name of the cluster or gateway that the request targets, or an empty string for a maintenance
+    /// request.
     #[must_use]
     pub fn subject(&self) -> &str {
         match self {

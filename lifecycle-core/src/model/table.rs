@@ -1,4 +1,4 @@
-//! Tables for people: cells in columns that line up, and values in words.
+//! Plain-text tables and value formatting for `Display` output.
 use core::fmt;
 
 use serde_json::Value;
@@ -7,7 +7,7 @@ use super::time::moment_text;
 use crate::prelude::*;
 use crate::{Args, clock_text};
 
-/// Names in `_ms` that are durations; every other one is a moment.
+/// Arguments ending in `_ms` that are durations. All others are timestamps.
 const DURATIONS: [&str; 5] = [
     "age_ms",
     "by_ms",
@@ -16,7 +16,7 @@ const DURATIONS: [&str; 5] = [
     "retry_after_ms",
 ];
 
-/// Rows of cells. Columns are as wide as their widest cell; the last cell of a row may be as long as it likes.
+/// A table whose columns are padded to their widest cell. The last cell of a row does not affect column widths.
 #[derive(Default)]
 pub(super) struct Table(Vec<Vec<String>>);
 
@@ -35,7 +35,7 @@ impl Table {
         self.0.is_empty()
     }
 
-    /// Whether there is nothing below the heading.
+    /// Returns whether the table has no rows below its header.
     pub(super) fn is_bare(&self) -> bool {
         self.0.len() < 2
     }
@@ -68,7 +68,7 @@ impl fmt::Display for Table {
     }
 }
 
-/// `need 1, available 0, eta 2026-02-02 02:40:00 UTC`: named values in words.
+/// Formats arguments as text, such as `need 1, available 0, eta 2026-02-02 02:40:00 UTC`.
 pub(super) fn args_text(args: &Args) -> String {
     let texts: Vec<String> = args
         .iter()
@@ -80,7 +80,7 @@ pub(super) fn args_text(args: &Args) -> String {
     texts.join(", ")
 }
 
-/// One of them: moments and durations by their names, lists in brackets.
+/// Formats one argument. Its name determines whether a number is a timestamp or a duration.
 pub(super) fn arg_text(name: &str, value: &Value) -> String {
     let time = if DURATIONS.contains(&name) {
         value.as_u64().map(clock_text)
@@ -103,7 +103,7 @@ fn value_text(value: &Value) -> String {
     }
 }
 
-/// What a value serializes to, without the named parts that are said already, and those that say nothing.
+/// Returns the serialized fields of a value, except for empty fields and those named in `said`.
 pub(super) fn parts(value: &impl serde::Serialize, said: &[&str]) -> Args {
     let Ok(Value::Object(map)) = serde_json::to_value(value) else {
         return Args::new();

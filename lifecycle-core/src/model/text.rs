@@ -1,4 +1,4 @@
-//! Numbers in sentences, and names.
+//! Text helpers for messages.
 use core::fmt::Display;
 
 use serde::Serialize;
@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::prelude::*;
 
-/// `1 machine`, `2 machines`: the noun as the number demands.
+/// Formats a count with the singular or plural noun, such as `1 machine` or `2 machines`.
 pub(crate) fn counted<N: Copy + Display + PartialEq + From<u8>>(
     n: N,
     one: &str,
@@ -16,7 +16,7 @@ pub(crate) fn counted<N: Copy + Display + PartialEq + From<u8>>(
     format!("{n} {noun}")
 }
 
-/// A variant's name as in JSON.
+/// Returns the JSON name of an enum variant.
 pub(crate) fn json_name(of: &impl Serialize) -> String {
     match serde_json::to_value(of) {
         Ok(Value::String(name)) => name,

@@ -1,31 +1,31 @@
-//! Moments and durations: integers, saturating.
+//! Timestamps and durations as integers, and their formatting.
 use crate::prelude::*;
 
-/// Milliseconds since the epoch.
+/// Milliseconds since the Unix epoch.
 pub type Millis = i64;
 
-/// A force delete is possible this long after termination began (inclusive): 15 minutes.
+/// Minimum time from the start of a deletion or abort until a force delete is allowed: 15 minutes, in milliseconds.
 pub const FORCE_DELETE_AFTER_MS: i64 = 900_000;
 
-/// Seconds as milliseconds.
+/// Converts seconds to milliseconds.
 #[must_use]
 pub const fn ms_of(seconds: u32) -> Millis {
     seconds as i64 * 1000
 }
 
-/// Milliseconds as seconds, rounded up: what is over a limit never looks as if it were at it.
+/// Converts milliseconds to seconds, rounding up so that a value over a limit never prints as equal to it.
 pub(crate) const fn seconds_up(ms: Millis) -> i64 {
     ms.saturating_add(999) / 1000
 }
 
-/// A duration as `mm:ss`, rounded **up** to seconds so that a remaining time is never shown as `00:00` before it is over.
+/// Formats a duration in milliseconds as `mm:ss`. Rounds up, so that a countdown shows `00:00` only when it has ended.
 #[must_use]
 pub fn clock_text(ms: u64) -> String {
     let s = ms.div_ceil(1000);
     format!("{:02}:{:02}", s / 60, s % 60)
 }
 
-/// A duration for people: `45 s`, `64 min`, `17 h 46 min`.
+/// Formats a duration in seconds for display, such as `45 s`, `64 min` or `17 h 46 min`.
 #[must_use]
 pub fn duration_text(seconds: u32) -> String {
     match seconds {
@@ -35,7 +35,7 @@ pub fn duration_text(seconds: u32) -> String {
     }
 }
 
-/// A moment for people: `2026-02-02 02:40:00 UTC`.
+/// Formats a timestamp for display, such as `2026-02-02 02:40:00 UTC`.
 #[must_use]
 pub fn moment_text(at: Millis) -> String {
     const DAYS_PER_ERA: i64 = 146_097;

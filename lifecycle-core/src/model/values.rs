@@ -1,4 +1,4 @@
-//! Small value types with their own JSON form: [`Pct`], [`Tri`], [`Version`].
+//! Small value types with custom JSON representations: [`Pct`], [`Tri`] and [`Version`].
 use core::fmt;
 use core::str::FromStr;
 
@@ -7,27 +7,27 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use crate::prelude::*;
 
-/// Why a text is no [`Pct`] or [`Version`].
+/// Error for a string that cannot be parsed as a [`Pct`], a [`Version`] or a cron schedule.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{text:?} is not {expected}")]
 pub struct ValueError {
-    /// The text as given.
+    /// The string that could not be parsed.
     pub text: String,
-    /// What would have been right, with an example.
+    /// Description of the expected format, with an example.
     pub expected: &'static str,
 }
 
-/// A count (`5`) or a share of a pool's size (`"20%"`).
+/// An absolute number (`5`) or a percentage of a pool's size (`"20%"`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Pct {
-    /// That many nodes.
+    /// An absolute number of nodes.
     Count(u32),
-    /// That many hundredths of the pool's size.
+    /// A percentage of the pool's size.
     Percent(u32),
 }
 
 impl Pct {
-    /// Of `size`, rounded up (how a surge is counted).
+    /// Returns the number of nodes for a pool of `size`, rounding a percentage up as for `max_surge`.
     #[must_use]
     pub fn up(self, size: u32) -> u32 {
         match self {
@@ -38,7 +38,7 @@ impl Pct {
         }
     }
 
-    /// Of `size`, rounded down (how an unavailability is counted).
+    /// Returns the number of nodes for a pool of `size`, rounding a percentage down as for `max_unavailable`.
     #[must_use]
     pub fn down(self, size: u32) -> u32 {
         match self {
@@ -49,7 +49,7 @@ impl Pct {
         }
     }
 
-    /// Whether it was written as zero.
+    /// Returns whether the value is `0` or `0%`.
     #[must_use]
     pub const fn is_zero(self) -> bool {
         matches!(self, Self::Count(0) | Self::Percent(0))
@@ -114,26 +114,27 @@ impl<'de> Deserialize<'de> for Pct {
     }
 }
 
-/// Yes, no, or not known. JSON: `true`, `false`, `"unknown"`; absent and everything else is unknown.
+/// A boolean that can also be unknown. In JSON it is `true`, `false` or `"unknown"`. A missing value, null or any other
+/// string is unknown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tri {
-    /// Not known: never counts as good.
+    /// The value is unknown. The engine never treats unknown as healthy or ready.
     #[default]
     Unknown,
-    /// No.
+    /// The value is known to be false.
     False,
-    /// Yes.
+    /// The value is known to be true.
     True,
 }
 
 impl Tri {
-    /// Known to be so.
+    /// Returns whether the value is known to be true.
     #[must_use]
     pub const fn is_true(self) -> bool {
         matches!(self, Self::True)
     }
 
-    /// Known not to be so.
+    /// Returns whether the value is known to be false.
     #[must_use]
     pub const fn is_false(self) -> bool {
         matches!(self, Self::False)
@@ -178,19 +179,19 @@ impl<'de> Deserialize<'de> for Tri {
     }
 }
 
-/// A Kubernetes version, `1.33.4`; a leading `v` is accepted.
+/// A Kubernetes version, such as `1.33.4`. A leading `v` is accepted when parsing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// Major.
+    /// Major version number.
     pub major: u32,
-    /// Minor: what skew and skipping are counted in.
+    /// Minor version number. Version skew and upgrade steps are counted in minor versions.
     pub minor: u32,
-    /// Patch.
+    /// Patch version number.
     pub patch: u32,
 }
 
 impl Version {
-    /// A version from its three numbers.
+    /// Creates a version from its major, minor and patch numbers.
     #[must_use]
     pub const fn new(major: u32, minor: u32, patch: u32) -> Self {
         Self {
@@ -200,7 +201,7 @@ impl Version {
         }
     }
 
-    /// Reads a version that was observed: an unreadable one is absent, not an error.
+    /// Deserializes an observed version, returning `None` instead of an error for an invalid string.
     pub(crate) fn lenient<'de, D: Deserializer<'de>>(d: D) -> Result<Option<Self>, D::Error> {
         Ok(Option::<String>::deserialize(d)?.and_then(|s| s.parse().ok()))
     }

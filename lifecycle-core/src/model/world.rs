@@ -1,29 +1,45 @@
-//! Everything a decision depends on.
+//! The complete input of the engine.
 use crate::prelude::*;
 use crate::{Desired, Memory, Millis, Observed, Policy};
 
-/// Everything [`decide`](crate::decide) reads.
+/// The complete input of the engine: current time, desired state, observed state, memory and policy.
+///
+/// The engine reads nothing else, so the same `World` always gives the same result. Before each call to
+/// [`decide`](crate::decide), update `now_ms` and `observed`, and copy `memory` from the previous decision.
 #[plain(Default, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct World {
-    /// The host's clock at this call.
+    /// The caller's current time, in milliseconds since the Unix epoch.
     pub now_ms: Millis,
-    /// What is wanted.
+    /// Desired state of all clusters and gateways.
     #[or_default]
     pub desired: Desired,
-    /// What was seen.
+    /// Observed state of MAAS, Kubernetes and etcd.
     #[or_default]
     pub observed: Observed,
-    /// What the previous decision asked to be kept; losing it is safe.
+    /// The `memory` of the previous decision. Losing it is safe.
     #[or_default]
     pub memory: Memory,
-    /// Limits, timings and tolerances.
+    /// Limits, timeouts and step durations.
     #[or_default]
     pub policy: Policy,
 }
 
+/// # Examples
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{Machine, World, decide};
+///
+/// let mut world = World::new(1_770_000_000_000);
+/// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));
+///
+/// let decision = decide(&world);
+/// assert!(decision.actions.is_empty()); // no cluster is desired yet
+/// world.memory = decision.memory;
+/// ```
 impl World {
-    /// An empty world at `now_ms` under the default policy.
+    /// Creates an empty world at time `now_ms`, with the default policy.
     #[must_use]
     pub fn new(now_ms: Millis) -> Self {
         Self {

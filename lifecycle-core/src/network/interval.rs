@@ -1,4 +1,4 @@
-//! Address ranges as exact intervals of integers.
+//! IP address ranges as integer intervals.
 
 use core::fmt;
 use core::net::{IpAddr, Ipv4Addr, Ipv6Addr};
@@ -7,7 +7,7 @@ use ipnet::IpNet;
 
 use crate::prelude::*;
 
-/// All addresses from `first` to `last`, both included. IPv4 and IPv6 never meet.
+/// An inclusive range of IP addresses. An IPv4 range never overlaps an IPv6 range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Interval {
     v6: bool,
@@ -42,7 +42,7 @@ impl Interval {
         })
     }
 
-    /// Whether it ends no earlier, within the same address family.
+    /// Returns whether this range has the same address family as `other`, and ends at or after it.
     pub(super) fn reaches_as_far_as(self, other: Self) -> bool {
         self.v6 == other.v6 && self.last >= other.last
     }
@@ -55,7 +55,7 @@ impl Interval {
     }
 }
 
-/// `192.168.10.0–192.168.10.255`.
+/// Formats the range as `192.168.10.0–192.168.10.255`.
 impl fmt::Display for Interval {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
@@ -67,10 +67,10 @@ impl fmt::Display for Interval {
     }
 }
 
-/// Intervals that can be asked, in logarithmic time, for one that meets another.
+/// A set of intervals that supports overlap queries in logarithmic time.
 pub(super) struct Index<T> {
     sorted: Vec<(Interval, T)>,
-    /// For each position, where the interval that ends last among those up to here stands (of the same address family).
+    /// For each position, the index of the interval up to that position that ends last, within one address family.
     reach: Vec<usize>,
 }
 
@@ -89,7 +89,7 @@ impl<T> Index<T> {
         Self { sorted, reach }
     }
 
-    /// One interval that meets `wanted`: the one that reaches furthest.
+    /// Finds the overlapping interval that ends last, and returns the overlap with its item.
     pub(super) fn meeting(&self, wanted: Interval) -> Option<(Interval, &T)> {
         let behind = self
             .sorted

@@ -1,4 +1,4 @@
-//! The address plan: how many addresses clusters and gateways need of each subnet, and whether the ranges stand clear of each other.
+//! IP address planning: how many addresses each cluster and gateway needs, and whether their ranges overlap.
 
 mod interval;
 mod ranges;
@@ -9,14 +9,15 @@ pub(crate) use usage::{InUse, usage};
 
 use crate::{NetworkInput, NetworkPlan};
 
-/// Addresses and ranges of a fleet: what each owner and each subnet needs when nothing moves and at most while nodes are replaced, which
-/// subnets are too small, and which ranges overlap where.
+/// Calculates how many IP addresses each cluster, gateway and subnet needs, both normally and during a rolling update.
 ///
-/// Pure arithmetic over `desired` and `subnets`; nothing is taken to be in use yet, so `free_ips` are those that the whole fleet may have.
-/// [`admit`](crate::admit) does the same with what the observation says is in use.
+/// Also reports subnets that are too small and ranges that overlap. The calculation assumes that no node exists yet, so
+/// `free_ips` must be the number of addresses available to all clusters and gateways. [`admit`](crate::admit) runs the
+/// same checks, but accounts for addresses that are in use.
 ///
 /// ```
-/// use lifecycle_core::{ClusterSpec, Code, Desired, NetSpec, NetworkInput, PoolSpec, Subnet, plan_network};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{ClusterSpec, Code, Desired, NetSpec, NetworkInput, PoolSpec, Subnet, plan_network};
 ///
 /// let network = NetSpec::default().subnet("rack-1").pod_cidr("10.10.0.0/16".parse()?);
 /// let cluster = ClusterSpec::new("prod").control_plane(PoolSpec::control_plane("cp", 3)).network(network);

@@ -1,4 +1,4 @@
-//! Address ranges: canonical, large enough, and disjoint where they must be.
+//! Checks that IP address ranges are canonical, large enough and disjoint.
 
 use core::net::IpAddr;
 
@@ -10,7 +10,7 @@ use crate::model::{Findings, counted};
 use crate::prelude::*;
 use crate::{Args, Code, Desired, Finding, NetSpec, Policy, Subnet};
 
-/// Ranges that every host uses for itself.
+/// Ranges that are reserved on every host.
 const RESERVED: [(&str, &str); 7] = [
     ("172.17.0.0/16", "the container bridge"),
     ("127.0.0.0/8", "loopback"),
@@ -21,10 +21,11 @@ const RESERVED: [(&str, &str); 7] = [
     ("ff00::/8", "multicast"),
 ];
 
-/// The pod range that Palette's Kubernetes pack for MAAS sets unless it is told another.
+/// Default pod CIDR of Palette's Kubernetes pack for MAAS.
 const DEFAULT_PODS: &str = "192.168.0.0/16";
 
-/// Everything that can be said about the ranges of a fleet. `subnets` may be empty: then what concerns machine subnets is left out.
+/// Checks the ranges of all clusters and gateways. If `subnets` is empty, the checks against machine subnets are
+/// skipped.
 pub(crate) fn range_findings(
     desired: &Desired,
     subnets: &[Subnet],
@@ -51,7 +52,7 @@ pub(crate) fn range_findings(
 }
 
 impl Owner<'_> {
-    /// The ranges that are given, with their field and what to call them.
+    /// Iterates over the pod and service CIDRs that are set, each with its field name and display name.
     fn given(&self) -> impl Iterator<Item = (&'static str, &'static str, IpNet)> + use<'_> {
         let (pods, services) = (self.network.pod_cidr, self.network.service_cidr);
         let pods = pods.map(|net| ("pod_cidr", "pod CIDR", net));
@@ -131,7 +132,7 @@ impl Owner<'_> {
         }
     }
 
-    /// A pod range that nobody chose is the pack's, which many MAAS networks use for machines.
+    /// Warns if the default pod CIDR overlaps a MAAS subnet, which is common.
     fn default_pods(&self, own: &[&Subnet], every: &Index<&Subnet>, findings: &mut Vec<Finding>) {
         let Ok(default) = DEFAULT_PODS.parse::<IpNet>() else {
             return;
@@ -230,12 +231,12 @@ impl Owner<'_> {
     }
 }
 
-/// Two ranges, and what they have in common.
+/// Returns the finding arguments for two ranges and their overlap.
 fn overlapping(a: IpNet, b: &impl ToString, range: Interval) -> Args {
     facts! {"a": a.to_string(), "b": b.to_string(), "range": range.to_string()}
 }
 
-/// As a number, if it is one in JSON.
+/// Converts to a JSON number, or to a string if the value is too large for one.
 fn number(n: u128) -> serde_json::Value {
     const MOST: u64 = (1 << 53) - 1;
     match u64::try_from(n) {
@@ -244,7 +245,7 @@ fn number(n: u128) -> serde_json::Value {
     }
 }
 
-/// The default of 24 is an IPv4 one; nobody means it for IPv6.
+/// Returns the effective node mask. For IPv6, the IPv4 default of 24 becomes 64.
 fn node_mask(network: &NetSpec, pods: IpNet) -> u8 {
     match pods {
         IpNet::V6(_) if network.node_mask == NetSpec::default().node_mask => 64,
@@ -252,7 +253,8 @@ fn node_mask(network: &NetSpec, pods: IpNet) -> u8 {
     }
 }
 
-/// What an address is that no host of the subnet may have. In the smallest subnets every address is a host's.
+/// Returns the role of an address that no host may use: gateway, network or broadcast. The two smallest subnet sizes
+/// have no network or broadcast address.
 fn nobodys_own(address: IpAddr, subnet: &Subnet) -> Option<&'static str> {
     let cidr = subnet.cidr;
     let has_ends = cidr.max_prefix_len() - cidr.prefix_len() > 1;
@@ -267,7 +269,7 @@ fn nobodys_own(address: IpAddr, subnet: &Subnet) -> Option<&'static str> {
     }
 }
 
-/// One endpoint address for two owners: each is told of the first other one.
+/// Reports clusters and gateways that share a virtual IP.
 fn endpoints_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
     let mut by_vip: BTreeMap<IpAddr, Vec<&Owner<'_>>> = BTreeMap::new();
     for owner in owners {
@@ -289,10 +291,10 @@ fn endpoints_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
     }
 }
 
-/// A pod range, and the place of its owner.
+/// A pod CIDR with the index of its cluster or gateway.
 type Pods = (Interval, usize, IpNet);
 
-/// Pods of different clusters: one report for each range that meets an earlier one, in one pass over the sorted ranges.
+/// Reports overlapping pod CIDRs of different clusters, in one pass over the sorted ranges.
 fn pods_across(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
     let pods = owners.iter().map(|owner| owner.network.pod_cidr);
     let pods = pods.enumerate().filter_map(|(at, net)| Some((at, net?)));

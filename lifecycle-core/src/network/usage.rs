@@ -1,4 +1,4 @@
-//! Addresses needed, by owner and by subnet.
+//! Counts of required IP addresses, per cluster and per subnet.
 
 use crate::model::counted;
 use crate::prelude::*;
@@ -7,10 +7,10 @@ use crate::{
     Subnet, SubnetUse,
 };
 
-/// Addresses in use by subnet and owner.
+/// Number of IP addresses in use, keyed by subnet and owner.
 pub(crate) type InUse = BTreeMap<(Id, Id), u32>;
 
-/// A cluster or gateway as the address plan sees it.
+/// A cluster or gateway, reduced to the fields that address planning needs.
 pub(super) struct Owner<'a> {
     pub(super) id: &'a str,
     path: String,
@@ -20,7 +20,7 @@ pub(super) struct Owner<'a> {
 }
 
 impl<'a> Owner<'a> {
-    /// The gateways, then the clusters.
+    /// Returns all gateways, followed by all clusters.
     pub(super) fn all(desired: &'a Desired) -> Vec<Self> {
         let gateways = desired.pcgs.iter().enumerate().map(|(i, spec)| Self {
             id: &spec.id,
@@ -39,7 +39,7 @@ impl<'a> Owner<'a> {
         gateways.chain(clusters).collect()
     }
 
-    /// Where a field of its network stands.
+    /// Returns the JSON pointer of one of the owner's network fields.
     pub(super) fn at(&self, field: &str) -> String {
         format!("{}/{field}", self.path)
     }
@@ -48,7 +48,7 @@ impl<'a> Owner<'a> {
         pool.subnet.as_deref().or(self.network.subnet.as_deref())
     }
 
-    /// What the pools in `subnet` (absent: all) need, the endpoint's address included.
+    /// Counts the addresses that the pools in `subnet` (or in all subnets) need, including the endpoint address.
     fn need(&self, subnet: Option<&str>, policy: &Policy) -> NetworkOwner {
         let is_meant = |pool: &&'a PoolSpec| subnet.is_none() || self.subnet_of(pool) == subnet;
         let pools = self.pools.iter().copied().filter(is_meant);
@@ -63,8 +63,10 @@ impl<'a> Owner<'a> {
     }
 }
 
-/// Addresses that a pool needs above its size while it is replaced: its surge, and where a machine on its way back keeps its lease, that
-/// machine's too. A pool that holds returning machines waits for them before it surges again, so the two do not add up there.
+/// Returns the extra addresses that a pool needs during a rolling update.
+///
+/// This is its surge, plus the leases of releasing machines if the policy says that they keep them. A pool that waits
+/// for releases before it surges again needs only the larger of the two.
 fn extra_of(pool: &PoolSpec, policy: &Policy) -> u32 {
     if pool.size == 0 {
         return 0;
@@ -77,7 +79,8 @@ fn extra_of(pool: &PoolSpec, policy: &Policy) -> u32 {
     }
 }
 
-/// Control plane and workers never roll at once, and of the worker pools only `max_pools_rolling`.
+/// Returns a cluster's peak extra addresses. The control plane and workers never update together, and at most
+/// `max_pools_rolling` worker pools do.
 fn extra(pools: &[&PoolSpec], policy: &Policy) -> u32 {
     let of = |role: PoolRole| {
         let pools = pools.iter().filter(move |pool| pool.role == role);
@@ -90,14 +93,15 @@ fn extra(pools: &[&PoolSpec], policy: &Policy) -> u32 {
     of(PoolRole::ControlPlane).max().unwrap_or(0).max(rolling)
 }
 
-/// Most nodes that a cluster of these pools has at a time.
+/// Returns the maximum number of nodes that these pools have at any time.
 pub(super) fn peak_nodes<'a>(pools: impl Iterator<Item = &'a PoolSpec>, policy: &Policy) -> u32 {
     let pools: Vec<&PoolSpec> = pools.collect();
     let sizes = pools.iter().map(|pool| pool.size);
     sizes.fold(extra(&pools, policy), u32::saturating_add)
 }
 
-/// The addresses part of the plan. The owner at which a subnet runs out, in the order of the requests, is the one that is told.
+/// Computes the address counts of the plan. A shortage is reported for the owner, in request order, at which the subnet
+/// runs out.
 pub(crate) fn usage(
     desired: &Desired,
     subnets: &[Subnet],
@@ -146,8 +150,8 @@ pub(crate) fn usage(
     plan
 }
 
-/// What to say to an owner when a subnet has so many addresses left after its needs, before them, and at its peak; nothing where they are not
-/// counted.
+/// Returns the finding for a subnet that is exhausted normally or at the peak, or has no headroom. Returns `None` if
+/// the subnet is not observed.
 fn shortage(
     owner: &Owner<'_>,
     place: &str,

@@ -1,4 +1,4 @@
-//! 3.3 Actions with their guards; every irreversible one has its guard here and nowhere else.
+//! Constructors for actions. The guards of all irreversible actions are defined only here.
 use crate::prelude::*;
 use crate::{
     Action, Args, DeployMode, Erase, EtcdMember, Guard, Machine, MachineStatus, MemberKind, Millis,
@@ -9,10 +9,10 @@ use crate::fleet::NodeView;
 use crate::fleet::etcd::quorum;
 use crate::planner::Context;
 
-/// Etcd is looked at again before a step that cannot be taken back.
+/// Maximum age of the etcd observation before an irreversible step.
 const VIEW_MAX_AGE_S: u32 = 30;
 
-/// Something that is done to a node.
+/// Builds an unguarded action on a node.
 pub(crate) fn on(
     at: &Context<'_, '_>,
     node: &NodeView<'_>,
@@ -103,7 +103,7 @@ pub(crate) fn move_leader(at: &Context<'_, '_>, node: &NodeView<'_>, to: &str) -
     on(at, node, |from| Verb::MoveEtcdLeader { from, to }).guarded(guard)
 }
 
-/// `node`: the member's node, or its id where there is none.
+/// Builds a `RemoveEtcdMember` action. `node` is the member's node name, or its member ID if it has no node.
 pub(crate) fn remove_member(at: &Context<'_, '_>, node: &str, member: &EtcdMember) -> Action {
     let etcd = &at.cluster.etcd;
     let mut guard = Guard {
@@ -174,7 +174,7 @@ pub(crate) fn power_on(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
     })
 }
 
-/// Where etcd runs on the node, it must be down already.
+/// Builds a `PowerCycle` action. If etcd runs on the node, the guard requires its member to be down already.
 pub(crate) fn power_cycle(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
     let is_member = at.pool.is_cp && at.cluster.etcd.is_stacked();
     on(at, node, |node| Verb::PowerCycle { node }).guarded(Guard {
@@ -199,7 +199,7 @@ pub(crate) fn finish_deleted(id: &str, orphans: Vec<String>, forced: bool) -> Ac
     })
 }
 
-/// `about`: what the id names beside the cluster: a node or a machine.
+/// Builds a `Notify` action. `about` is the node or machine to name in the action ID.
 pub(crate) fn notify(cluster: &str, pool: &str, about: &str, code: &str, args: Args) -> Action {
     let code = code.to_owned();
     Action::new(cluster, pool, about, Verb::Notify { code, args })

@@ -1,5 +1,6 @@
-//! 3.5.5 What is still to be had in this decision: machines, addresses, deploy slots. Looking a machine up costs no more than the zones
-//! there are: each list remembers how far it is used up.
+//! Rule 3.5.5: tracks the machines, addresses and deployment slots that remain during one decision.
+//!
+//! A lookup is linear in the number of zones, because each list remembers how much of it is used up.
 use crate::prelude::*;
 use crate::{ConditionCode, Machine, Millis, Place, Power, Verb, ms_of};
 
@@ -9,18 +10,19 @@ use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::{Short, class};
 use crate::planner::{Context, Demand, Draft, Rule, actions};
 
-/// What a machine must not be for somebody who looks for one.
+/// Which machines a lookup skips.
 #[derive(Clone, Copy)]
 enum Except {
-    /// Given away in this decision.
+    /// Machines allocated in this decision.
     Taken,
-    /// Nor set aside for a cluster.
+    /// Also machines reserved for a cluster.
     Reserved,
-    /// Nor of a kind that a cluster before it waits for.
+    /// Also machines that an earlier queued cluster could use.
     Wanted,
 }
 
-/// The machines of one place that fit one kind of pool, best first, and for each [`Except`] how many at its front are out of the question.
+/// The machines in one failure domain that match one kind of pool, best first. `passed` counts the leading entries that
+/// each [`Except`] skips.
 struct Fitting {
     list: Vec<usize>,
     passed: [usize; 3],
@@ -28,36 +30,36 @@ struct Fitting {
 
 type FittingByPlace<'a> = BTreeMap<Place<'a>, Fitting>;
 
-/// Nodes of a pool by zone and by finer places: (up to date, all).
+/// A pool's node counts per failure domain, as (up to date, total).
 type Load<'a> = BTreeMap<Place<'a>, (usize, usize)>;
 
-/// How well a place serves the spread: the zone's nodes, then the place's own, then the first by name.
+/// Returns a failure domain's sort key for spreading: the node counts of its zone, then its own.
 fn rank<'a>(load: &Load<'a>, place: Place<'a>) -> [(usize, usize); 2] {
     let of = |place| load.get(&place).copied().unwrap_or_default();
     [of((place.0, None)), of(place)]
 }
 
-/// The place with fewest up-to-date nodes, fewest nodes, the first by name.
+/// Picks the failure domain with the fewest up-to-date nodes, then the fewest nodes, then the first name.
 fn best<'a>(load: &Load<'a>, found: &[(Place<'a>, usize)]) -> Option<(Place<'a>, usize)> {
     let key = |(place, _): &&(Place<'a>, usize)| (rank(load, *place), *place);
     found.iter().min_by_key(key).copied()
 }
 
-/// What has become of a free machine in this decision.
+/// The claims on a free machine in this decision.
 #[derive(Clone, Copy, Default)]
 struct Claims {
     taken: bool,
     reserved: bool,
-    /// The first cluster in the queue that could use it.
+    /// The first queued cluster that could use the machine.
     wanted: Option<usize>,
 }
 
-/// What keeps a cluster from having everything that it lacks at once.
+/// The shortage that prevents reserving everything that a cluster needs.
 pub(crate) struct Lack {
     pub(crate) short: Short,
-    /// The pool that came away empty-handed first.
+    /// Index of the first pool that could not be served.
     pub(crate) pool: usize,
-    /// Machines for that pool, or addresses of its subnet, that were left for the cluster.
+    /// Number of machines for that pool, or addresses in its subnet, that were available to the cluster.
     pub(crate) left: u32,
 }
 
@@ -72,7 +74,7 @@ fn count<'a>(load: &mut Load<'a>, place: Place<'a>, is_up_to_date: bool) {
     }
 }
 
-/// `"{pool}-{k}"`, k = 1 + the largest ever seen.
+/// Returns the next node name, `{pool}-{k}`, where k is one more than the highest number seen.
 fn next_name(pool: &Pool<'_>, out: &mut Draft) -> String {
     let mem = &mut out.pools[pool.number];
     mem.last_k = mem.last_k.saturating_add(1);
@@ -108,7 +110,7 @@ fn say_created(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Dr
     out.did(at.whole(), &text, facts);
 }
 
-/// The addresses of a subnet that are free, and those of them that are set aside for clusters.
+/// A subnet's free addresses, and how many of them are reserved for each cluster.
 #[derive(Default)]
 struct Addresses {
     free: u32,
@@ -117,7 +119,7 @@ struct Addresses {
 }
 
 impl Addresses {
-    /// One that was set aside for the cluster is taken, or no longer needed.
+    /// Drops one of the cluster's reserved addresses, because it is now used or no longer needed.
     fn give_up(&mut self, cluster_at: usize) {
         if let Some(own) = self.by_cluster.get_mut(&cluster_at).filter(|n| **n > 0) {
             *own -= 1;
@@ -128,23 +130,23 @@ impl Addresses {
 
 pub(crate) struct Allocator<'f, 'a> {
     fleet: &'f Fleet<'a>,
-    /// Best first: its BMC answers, least waste for whoever they fit, then fewest failures, then system id.
+    /// Free machines, best first: responsive BMC, then smallest, then fewest failures, then system ID.
     free: Vec<&'a Machine>,
     claims: Vec<Claims>,
-    /// The free machines by place, for each way to tell places apart.
+    /// Free machines by failure domain, for each `spread_by` prefix.
     places: BTreeMap<Option<&'a str>, BTreeMap<Place<'a>, Vec<usize>>>,
-    /// By kind of pool.
+    /// Matching machines, indexed by kind of pool.
     fitting: Vec<Option<FittingByPlace<'a>>>,
-    /// Kinds of pools that a cluster waits for.
+    /// Kinds of pools that a queued cluster is waiting for.
     wanted: BTreeSet<usize>,
-    /// What is set aside, by cluster and place.
+    /// Reserved machines, by cluster and failure domain.
     reserves: BTreeMap<usize, BTreeMap<Place<'a>, BTreeSet<usize>>>,
-    /// The best of it of each place, by cluster and kind of pool, until some of it is taken.
+    /// Cache of the best reserved machine in each failure domain, by cluster and kind of pool.
     own: BTreeMap<(usize, usize), Vec<(Place<'a>, usize)>>,
-    /// By subnet, where they are counted.
+    /// Address counts of each observed subnet.
     addresses: BTreeMap<&'a str, Addresses>,
     pub(crate) slots: u32,
-    /// By cluster and pool, what is given here included.
+    /// Node counts by cluster and pool, including allocations in this decision.
     loads: BTreeMap<(usize, usize), Load<'a>>,
     given: BTreeMap<(usize, usize), u32>,
 }
@@ -195,7 +197,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
     }
 
-    /// First come, first served, by machines alone.
+    /// Creates an allocator that ignores address and deployment limits.
     pub(crate) fn without_limits(fleet: &'f Fleet<'a>, out: &Draft) -> Self {
         let mut allocator = Self::new(fleet, out);
         allocator.slots = u32::MAX;
@@ -203,7 +205,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         allocator
     }
 
-    /// The machines that fit this pool; sorted already, since `free` is.
+    /// Returns the free machines that match this pool, in the order of `free`.
     fn fitting(&mut self, pool: &Pool<'a>) -> &mut FittingByPlace<'a> {
         let (free, places) = (&self.free, &mut self.places);
         self.fitting[pool.kind].get_or_insert_with(|| {
@@ -225,7 +227,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         })
     }
 
-    /// The best machine of each place, for one that looks so.
+    /// Returns the best machine in each failure domain, skipping those that `except` covers.
     fn firsts(&mut self, pool: &Pool<'a>, except: Except) -> Vec<(Place<'a>, usize)> {
         let claims = core::mem::take(&mut self.claims);
         let out_of_question = |i: usize| {
@@ -253,7 +255,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         firsts
     }
 
-    /// The best of what is set aside for this cluster, of each place.
+    /// Returns the best machine reserved for this cluster in each failure domain.
     fn own(&mut self, cluster_at: usize, pool: &Pool<'_>) -> &[(Place<'a>, usize)] {
         let (free, reserves) = (&self.free, &self.reserves);
         self.own.entry((cluster_at, pool.kind)).or_insert_with(|| {
@@ -276,7 +278,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         })
     }
 
-    /// When a machine of the pool comes back to a place that serves the spread better, if that takes no longer than a creation.
+    /// Returns when a machine in a better failure domain becomes free, if the wait is no longer than creating a node.
     fn better_ms(&mut self, d: &Demand, machine: &Machine, out: &Draft) -> Option<Millis> {
         let at = Context::of(self.fleet, d);
         let (seen, pool) = (&at.fleet.seen, at.pool);
@@ -303,7 +305,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
         due.filter(|t| *t <= by).min()
     }
 
-    /// A rollout that moves on anyway fills no zone beyond its share: old nodes elsewhere give their machines to the next new ones.
+    /// Returns whether the machine's zone already has its share of new nodes, while an active rollout is about to free
+    /// machines in other zones.
     fn has_share(
         &mut self,
         at: &Context<'f, 'a>,
@@ -347,7 +350,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         known.free > if respects { others } else { 0 }
     }
 
-    /// Serves a demand: an Allocate, or why not.
+    /// Serves a demand with an `Allocate` action, or returns what is short.
     pub(crate) fn serve(&mut self, d: &Demand, out: &mut Draft) -> Result<(), Short> {
         let at = Context::of(self.fleet, d);
         let (seen, pool) = (&at.fleet.seen, at.pool);
@@ -406,7 +409,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         *self.given.entry(d.pool()).or_insert(0) += 1;
     }
 
-    /// A zone of the pool without a fitting machine is passed over and reported.
+    /// Reports zones that are below their share and have no matching free machine.
     fn zone_skew(&mut self, at: &Context<'f, 'a>, d: &Demand, out: &mut Draft) {
         let (pool, azs) = (at.pool, &at.pool.spec.azs);
         if azs.len() < 2 {
@@ -431,8 +434,10 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
     }
 
-    /// Sets machines and addresses aside for everything that a cluster still lacks. If they do not suffice, nothing is set aside for one
-    /// that has not begun. `queued`: what an earlier cluster waits for is not touched.
+    /// Reserves machines and addresses for all of a cluster's missing nodes.
+    ///
+    /// If there are too few, a cluster that has not started reserves nothing. With `queued`, machines that an earlier
+    /// queued cluster could use are skipped.
     pub(crate) fn reserve(&mut self, cluster: &'f Cluster<'a>, queued: bool) -> Result<(), Lack> {
         self.own
             .retain(|(cluster_at, _), _| *cluster_at != cluster.number);
@@ -503,19 +508,20 @@ impl<'f, 'a> Allocator<'f, 'a> {
         lack.map_or(Ok(()), Err)
     }
 
-    /// Whether machines are free that fit this pool, all of them kept for somebody else.
+    /// Returns whether unallocated machines match this pool. After a failed demand, this means that they are reserved
+    /// for other clusters.
     pub(crate) fn keeps_for_others(&mut self, pool: &Pool<'a>) -> bool {
         !self.firsts(pool, Except::Taken).is_empty()
     }
 
-    /// Who waits before this pool's cluster and keeps what would fit the pool.
+    /// Returns the earlier queued cluster that holds back machines matching this pool.
     pub(crate) fn keeper(&mut self, pool: &Pool<'a>) -> Option<&'a str> {
         let free = self.firsts(pool, Except::Reserved);
         let keeper = free.iter().find_map(|(_, i)| self.claims[*i].wanted)?;
         Some(self.fleet.clusters[keeper].id)
     }
 
-    /// A cluster waits: what any of its pools could use is not for those that come after it.
+    /// Marks every machine that a queued cluster could use, so that later clusters skip it.
     pub(crate) fn want(&mut self, cluster: &Cluster<'a>) {
         for pool in &cluster.pools {
             if self.wanted.insert(pool.kind) {
@@ -528,7 +534,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
     }
 
-    /// Sets one more address aside for a cluster; where they are not counted, there always is one.
+    /// Reserves one address for a cluster. Always succeeds if the subnet is not observed.
     fn reserve_address(&mut self, cluster_at: usize, subnet: Option<&str>) -> bool {
         let Some(known) = subnet.and_then(|s| self.addresses.get_mut(s)) else {
             return true;

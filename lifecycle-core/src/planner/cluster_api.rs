@@ -1,10 +1,12 @@
-//! How Cluster API, and so Palette, goes about the same work: counts, one control-plane machine at a time, workers after it, and no look at
-//! whether a machine will be there.
+//! A model of how Cluster API, and therefore Palette, creates and replaces nodes.
 //!
-//! Control plane as the kubeadm provider does it: nothing while a machine is being created or deleted; Expand First creates up to size + 1
-//! before it removes, Contract First removes first; the leader is moved and the member removed before the machine goes. Workers as a
-//! MachineDeployment does it, on the counts of the new set and the old ones. Phases, commit steps, deletion, abort and force delete are the
-//! engine's, since the observation they are read off is the same.
+//! The model works on node counts, and does not check in advance whether a machine is available.
+//!
+//! - The control plane follows the kubeadm control plane provider. Nothing starts while a machine is being created or
+//!   deleted. Expand First adds one node before it removes one, and Contract First removes first. etcd leadership is
+//!   moved and the member is removed before the machine is released.
+//! - Workers follow a MachineDeployment, and are updated after the control plane.
+//! - Node phases, removal steps, deletion, abort and force delete are shared with the engine's own planner.
 use super::{MachineDeployment, MachineSet, rolling_update};
 use crate::fleet::etcd::{View, is_other_active};
 use crate::fleet::node::{count, pick};
@@ -17,13 +19,13 @@ use crate::planner::{Context, Demand, Draft, Reason, Rule};
 use crate::prelude::*;
 use crate::{Decision, Planner, State, Strategy, UnblockKind, World, cluster_pool_key};
 
-/// What Cluster API would do now, in the engine's vocabulary. Same shape as [`decide`](crate::decide).
+/// Returns what Cluster API would do next, in the same form as [`decide`](crate::decide).
 #[must_use]
 pub fn decide(world: &World) -> Decision {
     crate::decide_by(Planner::ClusterApi, world)
 }
 
-/// Plans one cluster that has begun.
+/// Plans one cluster that has started provisioning.
 pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
     for at in Context::all(fleet, &fleet.clusters[cluster_at]) {
         if at.pool.is_cp {
@@ -34,7 +36,7 @@ pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
     }
 }
 
-/// Gives machines to demands in their order; clusters that have not begun begin without asking whether they can be finished.
+/// Allocates machines in request order. Pending clusters start without a check that they can finish.
 pub(crate) fn allocate(fleet: &Fleet<'_>, states: &States, out: &mut Draft) {
     let mut demands = core::mem::take(&mut out.demands);
     for c in &fleet.clusters {
@@ -109,7 +111,7 @@ fn control_plane(at: &Context<'_, '_>, out: &mut Draft) {
     }
 }
 
-/// Finishes what is being deleted; true while something is.
+/// Continues node removals. Returns true while any is in progress.
 fn removals(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     let leaves = |node: &NodeView<'_>| {
         node.phase.is_draining() || (node.phase == Phase::Discarded && node.member.is_some())
@@ -128,7 +130,7 @@ fn removals(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     !leaving.is_empty()
 }
 
-/// The kubeadm provider looks at the quorum that would be left, not at the present one.
+/// Returns whether the kubeadm provider may remove this node without etcd losing quorum.
 fn may_remove(cluster: &Cluster<'_>, pool: &Pool<'_>, node: &NodeView<'_>) -> bool {
     if cluster.etcd.is_stacked() {
         // The present quorum is needed too, for without it etcd cannot carry the removal out.
@@ -138,7 +140,7 @@ fn may_remove(cluster: &Cluster<'_>, pool: &Pool<'_>, node: &NodeView<'_>) -> bo
     }
 }
 
-/// maxSurge and maxUnavailable: 1/0 for Expand First, 0/1 for Contract First.
+/// Returns `maxSurge` and `maxUnavailable`: 1 and 0 for Expand First, 0 and 1 for Contract First.
 fn surge_and_unavailable(pool: &Pool<'_>) -> (u32, u32) {
     match pool.spec.strategy {
         Strategy::ExpandFirst => (1, 0),
@@ -215,7 +217,7 @@ fn revision<'a>(node: &NodeView<'a>) -> &'a str {
     node.revision().unwrap_or("")
 }
 
-/// The revisions of outdated nodes, the one whose first node is oldest first.
+/// Returns the revisions of outdated nodes, ordered by the age of their oldest node.
 fn old_revisions<'a>(pool: &Pool<'a>) -> Vec<&'a str> {
     let mut since: BTreeMap<&str, i64> = BTreeMap::new();
     for node in pool.nodes.iter().filter(|node| node.outdated) {
@@ -227,12 +229,12 @@ fn old_revisions<'a>(pool: &Pool<'a>) -> Vec<&'a str> {
     sorted.into_iter().map(|(r, _)| r).collect()
 }
 
-/// Whether its machine is being given back: until that has ended, or has failed, Cluster API counts it.
+/// Returns whether the node's machine is being released. Cluster API counts the node until the release ends or fails.
 fn is_leaving(node: &NodeView<'_>) -> bool {
     node.phase == Phase::Leaving || node.phase == Phase::Returning && !node.stuck
 }
 
-/// The pool's nodes of one template.
+/// Counts the pool's nodes that match `of` as one MachineSet.
 fn machine_set(pool: &Pool<'_>, of: impl Fn(&NodeView<'_>) -> bool) -> MachineSet {
     let n = |p: &dyn Fn(&NodeView<'_>) -> bool| count(&pool.nodes, |node| of(node) && p(node));
     MachineSet {
@@ -242,7 +244,7 @@ fn machine_set(pool: &Pool<'_>, of: impl Fn(&NodeView<'_>) -> bool) -> MachineSe
     }
 }
 
-/// First come, first served, by machines alone: how Cluster API's providers find out.
+/// Serves demands first come, first served, ignoring address and deployment limits as Cluster API providers do.
 pub(crate) fn serve_in_order(fleet: &Fleet<'_>, demands: &[Demand], out: &mut Draft) {
     let mut allocator = Allocator::without_limits(fleet, out);
     let mut told: BTreeSet<(usize, usize)> = BTreeSet::new();

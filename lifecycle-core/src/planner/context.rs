@@ -1,19 +1,19 @@
-//! What every rule is handed: a pool of a cluster of the fleet.
+//! The input of every rule: one pool, with its cluster and the fleet.
 use crate::prelude::*;
 use crate::{Args, ConditionCode};
 
 use crate::fleet::{Cluster, Fleet, Pool};
 use crate::planner::{Demand, Draft, Rule};
 
-/// A pool of a cluster, as every rule is handed it.
+/// The pool that a rule is evaluating, with its cluster and the fleet.
 #[derive(Clone, Copy)]
 pub(crate) struct Context<'r, 'a> {
     pub(crate) fleet: &'r Fleet<'a>,
     pub(crate) cluster: &'r Cluster<'a>,
     pub(crate) pool: &'r Pool<'a>,
-    /// Its place in the cluster.
+    /// Index of the pool in its cluster.
     pub(crate) pool_at: usize,
-    /// The rule at work, which everything names that it does; until one takes over, the life cycle.
+    /// The rule that explanations are attributed to. Initially the lifecycle rule (3.4).
     pub(crate) rule: Rule,
 }
 
@@ -29,43 +29,43 @@ impl<'r, 'a> Context<'r, 'a> {
         }
     }
 
-    /// All pools of a cluster.
+    /// Iterates over the contexts of all pools in a cluster.
     pub(crate) fn all(fleet: &'r Fleet<'a>, cluster: &Cluster<'a>) -> impl Iterator<Item = Self> {
         let number = cluster.number;
         (0..cluster.pools.len()).map(move |pool_at| Self::new(fleet, number, pool_at))
     }
 
-    /// The pool that a demand is of, and its rule.
+    /// Returns the context of the pool and rule that made a demand.
     pub(crate) fn of(fleet: &'r Fleet<'a>, demand: &Demand) -> Self {
         Self::new(fleet, demand.cluster_at, demand.pool_at).by(demand.rule)
     }
 
-    /// The same for another rule.
+    /// Returns this context with a different rule.
     pub(crate) fn by(&self, rule: Rule) -> Self {
         Self { rule, ..*self }
     }
 
-    /// Whom an explanation is about: the pool.
+    /// Returns the subject and rule for an explanation about the pool.
     pub(crate) fn whole(&self) -> (&'r str, Rule) {
         (&self.pool.key, self.rule)
     }
 
-    /// Whom an explanation is about: one of its nodes.
+    /// Returns the subject and rule for an explanation about one node.
     pub(crate) fn node(&self, id: &str) -> (String, Rule) {
         (self.subject(id), self.rule)
     }
 
-    /// Notes a condition of the cluster.
+    /// Adds a status condition to the cluster.
     pub(crate) fn note(&self, code: ConditionCode, facts: &Args, out: &mut Draft) {
         out.condition(self.cluster.id, code, facts.clone());
     }
 
-    /// "c1/cp/cp-1".
+    /// Returns a node's path, such as `c1/cp/cp-1`.
     pub(crate) fn subject(&self, node: &str) -> String {
         [&self.pool.key, "/", node].concat()
     }
 
-    /// One node of this pool.
+    /// Builds a demand for one node in this pool.
     pub(crate) fn demand(&self, class: u8) -> Demand {
         let cluster = self.cluster;
         Demand {

@@ -1,4 +1,4 @@
-//! What a new node is made from, and whether it may be made: the gate's d1, the version skew, replaceable(x).
+//! Checks before creating a node: which revision it gets, control-plane readiness, version skew and replaceability.
 use crate::model::counted;
 use crate::prelude::*;
 use crate::{ConditionCode, Machine, Planner, UnblockKind, Version, ms_of};
@@ -9,7 +9,7 @@ use crate::fleet::seen::kept_out_until;
 use crate::fleet::{Cluster, NodeView, Phase, returning};
 use crate::planner::{Context, Draft, Rule, suspension};
 
-/// d1: why the control plane is not done yet.
+/// Returns why the control plane is not stable and up to date yet, or `None` if it is.
 pub(crate) fn control_plane_busy(cluster: &Cluster<'_>) -> Option<String> {
     let cp = cluster.cp()?;
     if cluster.etcd.view != View::Good {
@@ -36,7 +36,8 @@ pub(crate) fn control_plane_busy(cluster: &Cluster<'_>) -> Option<String> {
     Some(format!("{} is {}", moving.id, moving.phase.in_words()))
 }
 
-/// Why workers may not have this version: newer than a control-plane node, or more than three minor versions behind one.
+/// Returns why workers may not run this version: it is newer than a control-plane node, or more than three minor
+/// versions older.
 pub(crate) fn skew(cluster: &Cluster<'_>, version: Option<Version>) -> Option<String> {
     let (cp, version) = (cluster.cp()?, version?);
     let minor = |v: Version| (v.major, v.minor);
@@ -54,18 +55,19 @@ pub(crate) fn skew(cluster: &Cluster<'_>, version: Option<Version>) -> Option<St
         .then(|| format!("{version} is more than three minor versions behind {highest}"))
 }
 
-/// Why no node may be created.
+/// A reason why no node can be created.
 pub(crate) enum NoCreate {
-    /// Nothing is approved yet.
+    /// No revision is approved yet.
     Unapproved,
-    /// The revision fails; until this moment.
+    /// The revision keeps failing, and the next attempt is due at this time.
     BackOff(i64),
-    /// The version is too new or too old.
+    /// The version is too new or too old for the control plane.
     Skew(String),
 }
 
 impl<'r, 'a> Context<'r, 'a> {
-    /// What a new node is made from: the target if the gate lets it, else what most Active nodes are.
+    /// Returns the revision for a new node: the target if the pool may update, or else the revision of most Active
+    /// nodes.
     pub(crate) fn creation_revision(&self, out: &Draft) -> Result<&'r str, NoCreate> {
         let (fleet, cluster, pool) = (self.fleet, self.cluster, self.pool);
         let Some(target) = pool.target else {
@@ -102,7 +104,7 @@ impl<'r, 'a> Context<'r, 'a> {
         }
     }
 
-    /// Says why nothing is created, if so.
+    /// Returns whether a node may be created, and records an explanation if not.
     pub(crate) fn creation_allowed(&self, out: &mut Draft) -> bool {
         match self.creation_revision(out) {
             Ok(_) => return true,
@@ -132,15 +134,17 @@ impl<'r, 'a> Context<'r, 'a> {
         false
     }
 
-    /// The node's own machine would fit again: then it will be there once released.
+    /// Returns whether the node's own machine can be allocated to the pool again after its release.
     pub(crate) fn own_fits(&self, node: &NodeView<'_>, out: &Draft) -> bool {
         let rests = |m: &Machine| kept_out_until(&out.memory, m, self.fleet.seen.now);
         let usable = |m: &Machine| m.fits(self.pool.spec) && !m.locked && rests(m).is_none();
         node.machine.is_some_and(usable)
     }
 
-    /// 3.5.1 Whose turn it is to be replaced, by place: first nodes of places that lack a new one and have no free machine. Their own are taken again by the nodes
-    /// that follow; what the last one leaves behind serves nobody.
+    /// Returns a sort key for the replacement order (rule 3.5.1).
+    ///
+    /// Nodes go first if their failure domain is short of up-to-date nodes and has no free machine. Later replacements
+    /// can then reuse their machines.
     pub(crate) fn turn<'s>(
         &'s self,
         out: &'s Draft,
@@ -166,7 +170,7 @@ impl<'r, 'a> Context<'r, 'a> {
         }
     }
 
-    /// replaceable(x): a replacement can be had now, from a free machine or its own.
+    /// Returns whether a replacement can be created now, on a free machine or on the node's own machine.
     pub(crate) fn replaceable(&self, node: &NodeView<'_>, out: &Draft) -> bool {
         self.creation_revision(out).is_ok()
             && (self.own_fits(node, out)

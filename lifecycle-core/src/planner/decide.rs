@@ -1,4 +1,4 @@
-//! One decision: what is decided for the fleet, cluster by cluster, and in which order.
+//! Entry point of the planner, and the order in which its rules run.
 use crate::prelude::*;
 use crate::{
     Code, ConditionCode, Decision, Diagnostic, DiagnosticCode, Planner, RecordField, State,
@@ -14,23 +14,25 @@ use crate::planner::{
     suspension, waits, wakeup,
 };
 
-/// The engine: what to do now, why, and when to ask again. Pure and total: the same world gives the same answer, whatever the order of its
-/// lists, and no world makes it panic.
+/// Returns the actions to execute now, the reasons for them, and the time at which to call again.
+///
+/// The function is deterministic and never panics. The order of the lists in `world` does not affect the result.
 ///
 /// ```
-/// use lifecycle_core::{ClusterSpec, Machine, PoolSpec, Verdict, World, decide};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{ClusterSpec, Machine, PoolSpec, Verdict, World, decide};
 ///
 /// let mut world = World::new(1_770_000_000_000);
 /// let pool = PoolSpec::control_plane("cp", 1);
 /// world.desired.clusters.push(ClusterSpec::new("edge").control_plane(pool));
 ///
-/// // Without a machine it waits, and says for what.
+/// // With no machine available, the decision explains what blocks the cluster.
 /// let decision = decide(&world);
 /// assert!(decision.actions.is_empty());
 /// assert_eq!(decision.explain[0].verdict, Verdict::Blocked);
 /// println!("{decision}");
 ///
-/// // Asked again once there is one: what is remembered goes back in.
+/// // Add a machine and call again, passing the previous memory back in.
 /// world.memory = decision.memory;
 /// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));
 /// assert_eq!(decide(&world).actions[0].id, "edge/cp/cp-1/allocate");
@@ -40,20 +42,20 @@ pub fn decide(world: &World) -> Decision {
     decide_by(Planner::Engine, world)
 }
 
-/// The same by another planner's rules: [`Planner::ClusterApi`] plans as Cluster API (and so Palette) does.
+/// Like [`decide`], but with a choice of rules. [`Planner::ClusterApi`] returns what Cluster API or Palette would do.
 #[must_use]
 pub fn decide_by(planner: Planner, world: &World) -> Decision {
     decide_saying(planner, world, Saying::Everything)
 }
 
-/// How much a decision says of those that only wait; what is done is always explained.
+/// How fully a decision explains waits. Actions are always explained.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Saying {
-    /// All of 3.11.
+    /// Explain every pool and node that is not in its desired state.
     Everything,
-    /// Nothing that no rule has said: for the steps of a simulation, whose explanations nobody reads.
+    /// Keep only the explanations that rules produce themselves. Used for simulation steps.
     Deeds,
-    /// The same, and it is not to be asked again just to look: for a simulation in which nothing happens any more.
+    /// Like `Deeds`, and also omit polling wake-ups. Used once a simulation is idle.
     Deadlines,
 }
 
@@ -90,14 +92,15 @@ fn over_limit(world: &World) -> Option<Diagnostic> {
     Some(Diagnostic::new(DiagnosticCode::LimitExceeded, args))
 }
 
-/// One decision in the making.
+/// State of one decision while it is being computed.
 struct Run<'f, 'a> {
     fleet: &'f Fleet<'a>,
     saying: Saying,
     states: States,
     clock: clock::Clock,
     out: Draft,
-    /// Clusters that a guard holds, that go or that are Palette's: nothing is reclaimed from them, started or created in them.
+    /// Clusters that are guarded, terminating or Palette-managed. The allocator neither starts them nor reclaims their
+    /// machines.
     stopped: BTreeSet<usize>,
 }
 
@@ -227,7 +230,7 @@ impl<'f, 'a> Run<'f, 'a> {
         }
     }
 
-    /// A cluster that is being deleted or aborted, or was.
+    /// Plans a cluster that is deleting, aborting or deleted.
     fn going(&mut self, c: &Cluster<'a>, state: State) {
         let (fleet, out) = (self.fleet, &mut self.out);
         let is_stale = guards::is_stale(fleet);
@@ -249,7 +252,7 @@ impl<'f, 'a> Run<'f, 'a> {
     }
 }
 
-/// Requests that the engine does not honour are named, never silently dropped.
+/// Explains any delete, abort or force delete request that the engine ignores.
 fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft) {
     if !state.is_staying() {
         return;
@@ -270,7 +273,7 @@ fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft) {
     refuse(spec.force_delete.is_some(), Code::ForceNotDeleting, text);
 }
 
-/// What an earlier cluster of this name left behind is no concern of this one, but somebody's.
+/// Reports machines that an earlier cluster of this name orphaned. This cluster does not touch them.
 fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft) {
     if cluster.left.is_empty() {
         return;
@@ -283,7 +286,7 @@ fn say_left_behind(cluster: &Cluster<'_>, out: &mut Draft) {
     out.say(explain(Verdict::Refused, about, text, facts, todo));
 }
 
-/// 3.4 Record: the moment at which everything was complete for the first time, and at which an update began.
+/// Records when the cluster was first complete, and when an update began (rule 3.4).
 fn record(fleet: &Fleet<'_>, cluster: &Cluster<'_>, state: State, out: &mut Draft) {
     let is_new = cluster.provisioned_ms.is_none() && cluster.is_started();
     if is_new && cluster.pools.iter().all(Pool::is_complete) {

@@ -1,4 +1,5 @@
-//! 3.4 Deletion and abort: give everything back, the leader's machine last; no floor, no gate, no etcd.
+//! Rule 3.4 for deletion and abort: releases all machines, the etcd leader's last. Availability and quorum checks do
+//! not apply.
 use crate::prelude::*;
 use crate::{Code, ConditionCode, Machine, MachineStatus, Millis, State, UnblockKind, clock_text};
 
@@ -10,7 +11,7 @@ use crate::planner::engine::guards;
 use crate::planner::permit::Permit;
 use crate::planner::{Context, Draft, Rule, actions, housekeeping};
 
-/// Machines that still have to be released.
+/// Returns whether the machine still has to be released.
 fn releasable(m: &Machine) -> bool {
     use MachineStatus::{Deployed, Deploying, FailedDeployment};
     m.status.is_allocated() || matches!(m.status, Deploying | Deployed | FailedDeployment)
@@ -73,7 +74,7 @@ pub(crate) fn run(
     out.waits(about, &text, facts, UnblockKind::Machine);
 }
 
-/// A gateway goes after the clusters that need it.
+/// Returns whether clusters still use this gateway, and explains the wait if so.
 fn is_in_use(fleet: &Fleet<'_>, cluster: &Cluster<'_>, states: &States, out: &mut Draft) -> bool {
     let users = users_left(fleet, states, cluster.id);
     if users.is_empty() {
@@ -92,7 +93,7 @@ fn is_in_use(fleet: &Fleet<'_>, cluster: &Cluster<'_>, states: &States, out: &mu
     true
 }
 
-/// Its gateway makes the cluster wait; force delete stays open.
+/// Explains that the deletion waits for the gateway, and when a force delete becomes possible.
 fn say_blocked(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
@@ -124,7 +125,7 @@ fn say_blocked(
     }
 }
 
-/// A force delete that does not count is named, never silently dropped.
+/// Explains why a force delete request is ignored.
 fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft) {
     let force = cluster.spec.force_delete.as_ref();
     let Some(force) = force.filter(|_| !force_honoured(cluster, since)) else {
@@ -142,7 +143,8 @@ fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft) {
     out.refused(about, text, facts! {"early_ms": early});
 }
 
-/// A machine that turns up after the end (a late deployment) is released as well, unless somebody was told to clean it up.
+/// Releases machines that appear after the deletion, such as late deployments. Machines recorded as orphans are
+/// skipped.
 pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     let nodes = by_machine(cluster);
     let machines = cluster.machines.iter();
@@ -157,7 +159,7 @@ pub(crate) fn late(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     }
 }
 
-/// Workers and never-joined nodes first, then the control plane but the leader, then the leader.
+/// Releases workers and unjoined nodes first, then the control-plane nodes, with the etcd leader last.
 fn give_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     let cp = cluster.cp().into_iter().flat_map(|p| &p.nodes);
     let joined_cp: Vec<&NodeView<'_>> = cp.filter(|node| node.is_joined()).collect();
@@ -194,14 +196,14 @@ fn give_back(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     }
 }
 
-/// The nodes by their machines.
+/// Maps each machine's system ID to its node name.
 fn by_machine<'c>(cluster: &'c Cluster<'_>) -> BTreeMap<&'c str, &'c str> {
     let nodes = cluster.nodes();
     let nodes = nodes.filter_map(|node| Some((node.system_id()?, node.id)));
     nodes.collect()
 }
 
-/// Releases a machine, or sees to it that one on its way back arrives.
+/// Releases a machine, or monitors a release that is in progress.
 fn release(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,

@@ -1,11 +1,11 @@
-//! 3.5.5 What pools ask for.
+//! Rule 3.5.5: the pools' requests for machines.
 use crate::Millis;
 use crate::prelude::*;
 
 use crate::fleet::{Cluster, Pool, Seen};
 use crate::planner::Rule;
 
-/// The classes of demands: who is served first.
+/// Priority classes of demands. Lower numbers are served first.
 pub(crate) mod class {
     use super::{Cluster, Pool};
 
@@ -16,7 +16,8 @@ pub(crate) mod class {
     pub(crate) const GROWTH: u8 = 5;
     pub(crate) const WORKER_SURGE: u8 = 6;
 
-    /// Below the size last reached: mending; beyond it, or before the cluster was complete: growing.
+    /// Returns the class for a missing node: a refill up to the size last reached, and growth beyond it or during
+    /// provisioning.
     pub(crate) fn of_refill(cluster: &Cluster<'_>, pool: &Pool<'_>, live: u32) -> u8 {
         if cluster.provisioned_ms.is_none() || live >= pool.reached_size() {
             GROWTH
@@ -30,28 +31,28 @@ pub(crate) mod class {
     }
 }
 
-/// One node to be created.
+/// A request for a machine for one new node.
 #[derive(Clone, Debug)]
 pub(crate) struct Demand {
     pub(crate) class: u8,
     pub(crate) started: bool,
     pub(crate) priority: u8,
     pub(crate) requested_ms: Millis,
-    /// The cluster's place in the fleet, which has them in the order of their ids.
+    /// Index of the cluster in the fleet, which is sorted by ID.
     pub(crate) cluster_at: usize,
     pub(crate) pool_at: usize,
     pub(crate) rule: Rule,
-    /// How many more like it there are, beyond what the machines of the fleet could serve.
+    /// Number of further identical demands that were omitted because they exceed the total number of machines.
     pub(crate) more: u32,
 }
 
 impl Demand {
-    /// The pool that it is of.
+    /// Returns the cluster and pool indexes.
     pub(crate) const fn pool(&self) -> (usize, usize) {
         (self.cluster_at, self.pool_at)
     }
 
-    /// It replaces or completes; it does not roll.
+    /// Returns whether the demand is for a missing node, and not for a rolling update.
     pub(crate) fn is_refill(&self) -> bool {
         matches!(
             self.rule,
@@ -61,7 +62,7 @@ impl Demand {
         )
     }
 
-    /// `n` demands, those aside that no machine is left for anyway: a size of four billion costs no more than one that can be served.
+    /// Builds `n` demands, capped at the number of machines plus one, so that a huge pool size stays cheap.
     pub(crate) fn many(
         seen: &Seen<'_>,
         n: u32,
@@ -75,12 +76,12 @@ impl Demand {
     }
 }
 
-/// Why a demand was not served.
+/// The reason why a demand was not served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Short {
     Machine,
     Address,
     Slot,
-    /// One in a better place comes back at this moment.
+    /// A machine in a better failure domain becomes free at this time.
     Place(Millis),
 }

@@ -1,4 +1,4 @@
-//! What the rules produce while they run.
+//! The decision that the rules build up.
 use crate::prelude::*;
 use crate::{
     Action, Args, ClusterMemory, Condition, ConditionCode, Diagnostic, Explain, Memory, Millis,
@@ -10,7 +10,7 @@ use crate::planner::explain::{NOTHING, Until, explain};
 use crate::planner::permit::Permit;
 use crate::planner::{Demand, Rule, actions};
 
-/// Collected by the rules, in the order in which they run.
+/// Actions, demands, explanations and memory, collected in the order in which the rules run.
 #[derive(Default)]
 pub(crate) struct Draft {
     pub(crate) actions: Vec<Action>,
@@ -18,22 +18,22 @@ pub(crate) struct Draft {
     pub(crate) explain: Vec<Explain>,
     pub(crate) diagnostics: Vec<Diagnostic>,
     pub(crate) conditions: BTreeMap<String, Vec<Condition>>,
-    /// All that is to be remembered but for the pools.
+    /// The next memory, except for pools.
     pub(crate) memory: Memory,
-    /// What is to be remembered of each pool, by its number.
+    /// The next memory of each pool, indexed by pool number.
     pub(crate) pools: Vec<PoolMemory>,
-    /// What is due already is no wake-up.
+    /// The current time. Wake-up times that are not after it are ignored.
     pub(crate) now: Millis,
     pub(crate) wakeup_ms: Option<Millis>,
-    /// Too many nodes of the present cluster have failed at once: none is removed.
+    /// Whether the current cluster's circuit breaker is open, which stops node removals.
     pub(crate) is_breaker_open: bool,
-    /// What the guards let the rules do to the present cluster.
+    /// The actions that the guards allow for the current cluster.
     pub(crate) permit: Permit,
-    /// Only moments at which something ends by itself are wake-ups.
+    /// Whether to omit polling wake-ups and keep only deadlines.
     pub(crate) is_patient: bool,
-    /// Pools, by their number, whose rollout waits for something that is not its fault.
+    /// Numbers of the pools whose rollout is waiting for an external cause.
     pub(crate) waiting: BTreeSet<usize>,
-    /// Where the present cluster's actions and explanations begin.
+    /// Indexes at which the current cluster's actions and explanations start.
     begun: (usize, usize),
 }
 
@@ -46,14 +46,14 @@ impl Draft {
         }
     }
 
-    /// Has an action carried out, if the guards permit it.
+    /// Adds an action if the guards allow it.
     pub(crate) fn act(&mut self, action: Action) {
         if self.permit.allows(&action) {
             self.actions.push(action);
         }
     }
 
-    /// The same, and says what is done.
+    /// Adds an action and its explanation if the guards allow it.
     pub(crate) fn act_and_say(
         &mut self,
         action: Action,
@@ -67,24 +67,24 @@ impl Draft {
         }
     }
 
-    /// Has a moment of a cluster written down.
+    /// Adds an action that records a cluster timestamp.
     pub(crate) fn record(&mut self, cluster: &str, field: RecordField, value: Millis) {
         self.act(actions::record(cluster, "", None, field, value));
     }
 
-    /// Asks for machines, if the guards let the cluster grow.
+    /// Adds demands for machines if the guards allow the cluster to grow.
     pub(crate) fn demand(&mut self, demands: impl IntoIterator<Item = Demand>) {
         let permit = &self.permit;
         let demands = demands.into_iter().filter(|d| permit.allows_demand(d));
         self.demands.extend(demands);
     }
 
-    /// Says what was done. `about`: the subject, and the rule that speaks of it.
+    /// Explains an action. `about` is the subject and the rule.
     pub(crate) fn did(&mut self, about: (impl Into<String>, Rule), text: &str, facts: Args) {
         self.say(explain(Verdict::Did, about, text, facts, NOTHING));
     }
 
-    /// Says what goes on by itself, once something has happened.
+    /// Explains a wait that ends without intervention.
     pub(crate) fn waits(
         &mut self,
         about: (impl Into<String>, Rule),
@@ -95,7 +95,7 @@ impl Draft {
         self.say(explain(Verdict::Waiting, about, text, facts, until));
     }
 
-    /// Says what goes on only when somebody does something.
+    /// Explains a wait that needs an operator.
     pub(crate) fn blocked(
         &mut self,
         about: (impl Into<String>, Rule),
@@ -106,7 +106,7 @@ impl Draft {
         self.say(explain(Verdict::Blocked, about, text, facts, until));
     }
 
-    /// Says what will not be done.
+    /// Explains an operation that the engine declines.
     pub(crate) fn refused(&mut self, about: (impl Into<String>, Rule), text: &str, facts: Args) {
         self.say(explain(Verdict::Refused, about, text, facts, NOTHING));
     }
@@ -122,7 +122,7 @@ impl Draft {
         self.wakeup_ms = Some(self.wakeup_ms.map_or(at, |t| t.min(at)));
     }
 
-    /// To be looked at again soon: no moment is known at which it ends by itself.
+    /// Schedules a poll, for a wait that has no known end time.
     pub(crate) fn poll(&mut self) {
         self.poll_after(POLL_MS);
     }
@@ -133,36 +133,36 @@ impl Draft {
         }
     }
 
-    /// Notes a condition; what is noted twice is told once.
+    /// Adds a status condition. Duplicates are removed later.
     pub(crate) fn condition(&mut self, cluster: &str, code: ConditionCode, args: Args) {
         let list = self.conditions.entry(cluster.to_owned()).or_default();
         list.push(Condition { code, args });
     }
 
-    /// What is to be remembered of a cluster.
+    /// Returns the next memory of a cluster.
     pub(crate) fn of_cluster(&mut self, id: &str) -> &mut ClusterMemory {
         self.memory.clusters.entry(id.to_owned()).or_default()
     }
 
-    /// What follows is about another cluster.
+    /// Resets the per-cluster state before the next cluster is planned.
     pub(crate) fn begin(&mut self) {
         self.begun = (self.actions.len(), self.explain.len());
         self.permit = Permit::default();
         self.is_breaker_open = false;
     }
 
-    /// What was decided so far for the present cluster.
+    /// Returns the actions for the current cluster so far.
     pub(crate) fn own_actions(&self) -> &[Action] {
         &self.actions[self.begun.0.min(self.actions.len())..]
     }
 
-    /// What was said so far about the present cluster.
+    /// Returns the explanations for the current cluster so far.
     pub(crate) fn own_explain(&self) -> &[Explain] {
         &self.explain[self.begun.1.min(self.explain.len())..]
     }
 
-    /// The order inside one decision: CancelDrain, PowerOn, Record first, then Release, then creates, then drains; and never two actions
-    /// for one node.
+    /// Sorts the actions and keeps at most one per node. `CancelDrain`, `PowerOn` and `Record` come first, then
+    /// removals, creations and drains.
     pub(crate) fn order(&mut self) {
         self.actions.sort_by_key(|a| rank(&a.verb));
         let mut seen: BTreeSet<String> = BTreeSet::new();

@@ -1,11 +1,11 @@
-//! 3.11 Explanations: a rule, the facts it looked at, and a sentence rendered from the two.
+//! Construction of explanations from a rule, its facts and a message template.
 use crate::prelude::*;
 use crate::{Args, Explain, Millis, Unblock, UnblockKind, Verdict};
 
 use crate::fleet::NodeView;
 use crate::planner::Rule;
 
-/// Puts facts into a sentence: `{name}` becomes the fact of that name, `{name:machine|machines}` a number with what it counts.
+/// Renders a message template. `{name}` inserts a fact, and `{name:machine|machines}` inserts a count with its noun.
 pub(crate) fn render(template: &str, facts: &Args) -> String {
     // Most of what explaining costs is spent here: bytes are found sooner than characters.
     let find = |text: &str, byte: u8| text.bytes().position(|b| b == byte);
@@ -46,7 +46,7 @@ pub(crate) fn render(template: &str, facts: &Args) -> String {
     out
 }
 
-/// An explanation: whom it is about, by which rule, and what would change it.
+/// Builds an explanation from a subject, a rule, facts, and what would end the wait.
 pub(crate) fn explain(
     verdict: Verdict,
     (subject, rule): (impl Into<String>, Rule),
@@ -67,7 +67,8 @@ pub(crate) fn explain(
     }
 }
 
-/// What would change a verdict: a kind of thing, with what is known of it; a moment; a node; what somebody has to do; or two of them.
+/// Something that ends a wait: an `UnblockKind` with optional arguments, a time, a node, an operator task, or a pair of
+/// these.
 pub(crate) trait Until {
     fn add_to(self, list: &mut Vec<Unblock>);
 }
@@ -110,7 +111,7 @@ impl<A: Until, B: Until> Until for (A, B) {
     }
 }
 
-/// Nothing would.
+/// An `Until` value for explanations that wait for nothing.
 pub(crate) const NOTHING: Option<&str> = None;
 
 impl<T: Until> Until for Option<T> {

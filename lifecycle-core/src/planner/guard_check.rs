@@ -1,4 +1,4 @@
-//! 3.3 Guards, judged on what is seen at the moment of execution. The host calls this, and so does the simulation.
+//! Evaluation of action guards, used by callers and by the simulation.
 use crate::prelude::*;
 use crate::{
     Action, ClusterObs, ClusterSpec, Etcd, EtcdMember, Guard, Machine, MachineStatus, Millis, Node,
@@ -9,10 +9,10 @@ use crate::fleet::etcd::member_node;
 use crate::fleet::evidence::may_run;
 use crate::fleet::seen::is_free_status;
 
-/// Whether an action may be carried out now, by what `w` observes; else what does not hold.
+/// Checks an action's guard against the observed state in `world`. Call this immediately before you execute the action.
 ///
 /// # Errors
-/// The name of the guard's first field that does not hold; the host drops the action and reports `GuardFailed`.
+/// Returns the name of the first guard field that does not hold. Skip the action and report `GuardFailed`.
 pub fn guard_holds(world: &World, action: &Action) -> Result<(), &'static str> {
     let Some(guard) = action.guard.as_deref() else {
         return Ok(());
@@ -25,7 +25,7 @@ pub fn guard_holds(world: &World, action: &Action) -> Result<(), &'static str> {
         .map_or(Ok(()), |(_, what)| Err(what))
 }
 
-/// For each field of a guard whether it holds; one that is not asked for does.
+/// The result and name of each guard field. A field that is not set holds.
 type Checks<const N: usize> = [(bool, &'static str); N];
 
 struct Scene<'s> {
@@ -35,12 +35,12 @@ struct Scene<'s> {
     obs: Option<&'s ClusterObs>,
     spec: Option<&'s ClusterSpec>,
     pcg: Option<&'s PcgSpec>,
-    /// The name of the node that it is about.
+    /// Name of the action's node.
     name: &'s str,
     node: Option<&'s Node>,
     machine: Option<&'s Machine>,
     members: &'s [EtcdMember],
-    /// How old the view of etcd is.
+    /// Age of the etcd observation.
     view_age_ms: Option<Millis>,
 }
 
@@ -187,7 +187,7 @@ impl<'s> Scene<'s> {
         }
     }
 
-    /// Deleting, Aborting, or past it: what turns up late is released as well.
+    /// Returns whether the cluster is deleting, aborting or deleted. A deleted cluster still releases late machines.
     fn is_terminating(&self) -> bool {
         if self.obs.is_some_and(ClusterObs::is_deleted) {
             return true;
@@ -204,7 +204,8 @@ impl<'s> Scene<'s> {
         })
     }
 
-    /// Workers, external etcd and an unfounded control plane have no member; else a view of at most 30 s must say so.
+    /// Returns whether the node is not an etcd member. For an initialized control plane with stacked etcd, an
+    /// observation of at most 30 seconds must confirm it.
     fn is_no_member(&self) -> bool {
         let of_cluster = || {
             self.spec

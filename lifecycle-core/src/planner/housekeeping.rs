@@ -1,4 +1,4 @@
-//! 3.5.3 Housekeeping: what is right whatever the plan is, and never ends the decision.
+//! Rule 3.5.3: routine per-node actions that run before the pool rules, and never stop them.
 use crate::prelude::*;
 use crate::{
     Action, ConditionCode, DeployMode, Erase, Etcd, Machine, MachineStatus, Node, Planner, Power,
@@ -73,14 +73,14 @@ fn in_place<'p>(at: &Context<'p, '_>, node: &NodeView<'_>) -> Option<&'p str> {
     (!left_alone && has != Some(wanted)).then_some(wanted)
 }
 
-/// Whether it is certain that nothing of the node runs any more.
+/// Returns whether the node's pods can certainly no longer run.
 fn is_certainly_off(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     let machine = |n: &Node| at.fleet.seen.machine(n.system_id.as_deref()?);
     let may_run = node.observed.is_some_and(|n| may_run(n, machine(n)));
     node.is_off || !may_run
 }
 
-/// A node whose machine was given back: its Node object goes, so that its pods start elsewhere, once they cannot run here any more.
+/// Deletes the Node object of a released machine once its pods can no longer run, so that they are rescheduled.
 fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     let (seen, subject) = (&at.fleet.seen, at.subject(node.id));
     if node.observed.is_some_and(|n| n.object) {
@@ -110,14 +110,14 @@ fn tidy_up(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     }
 }
 
-/// While the cluster is being provisioned, what is not finished follows a corrected document, if its replacement can be had; a member of etcd is
-/// left to finish, and workers that would be newer than it.
+/// Returns whether an unfinished node should be recreated because the spec changed during provisioning. Excludes etcd
+/// members, and nodes whose replacement cannot be created.
 fn is_mistaken(at: &Context<'_, '_>, node: &NodeView<'_>, out: &Draft) -> bool {
     let is_begun = at.cluster.provisioned_ms.is_none() && !at.cluster.spec.paused && !node.settled;
     is_begun && !node.up_to_date && may_discard(at, node) && at.replaceable(node, out)
 }
 
-/// A failed create is given back; on a control plane only while nothing of it is in etcd and etcd is known.
+/// Returns whether a failed new node may be released. A control-plane node must be known not to be an etcd member.
 fn may_discard(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     if !at.pool.is_cp {
         return true;
@@ -132,7 +132,7 @@ fn may_discard(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     }
 }
 
-/// Release, unless the machine is locked in MAAS or the node by an operator.
+/// Releases a node's machine, unless the machine or the node is locked.
 pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     let Some(machine) = node.machine.filter(|_| !node.pending) else {
         return;
@@ -161,8 +161,8 @@ pub(crate) fn release(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft
     }
 }
 
-/// MachineLocked: MAAS would refuse the release. It is tried again as soon as the lock is seen to be gone, and looked at after 1, 2, 4 … 60
-/// minutes.
+/// Reports `MachineLocked` for a machine that MAAS would not release. Checks again after 1, 2, 4 and up to 60 minutes,
+/// and releases it once it is unlocked.
 pub(crate) fn locked(
     seen: &Seen<'_>,
     cluster: &str,
@@ -189,7 +189,8 @@ pub(crate) fn locked(
     out.wake(at);
 }
 
-/// A machine on its way back: its deadline; past it, ReturnStuck, and from a failed release it is tried again after 1, 2, 4 … 60 minutes.
+/// Monitors a release. Reports `ReturnStuck` after its deadline, and retries a failed release after 1, 2, 4 and up to
+/// 60 minutes.
 pub(crate) fn come_back(
     seen: &Seen<'_>,
     cluster: &str,
@@ -212,7 +213,7 @@ pub(crate) fn come_back(
     }
 }
 
-/// ReturnStuck; true if MAAS itself says that the release failed.
+/// Reports `ReturnStuck`. Returns true if MAAS reports that the release failed.
 fn say_stuck(
     seen: &Seen<'_>,
     cluster: &str,
@@ -239,7 +240,7 @@ fn say_stuck(
     failed
 }
 
-/// Deploy of an Allocated node: init in view Uninitialised, join_control_plane in view Good, join_worker.
+/// Deploys an allocated node. A control-plane node initializes an uninitialized etcd, or joins a healthy one.
 fn deploy(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     let (cluster, pool) = (at.cluster, at.pool);
     let Some(machine) = node.machine else { return };
@@ -307,7 +308,7 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     out.act_and_say(action, at.node(node.id), text, facts);
 }
 
-/// With external etcd, the only control-plane node that still works after a fashion is not power-cycled.
+/// Returns whether this is the last control-plane node of a cluster with external etcd, which is never power-cycled.
 fn is_alone(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     let (seen, pool) = (&at.fleet.seen, at.pool);
     let is_ours = node.left_alone.is_none() && node.unready().is_none();
@@ -317,7 +318,8 @@ fn is_alone(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     is_external && is_due && is_on && !is_other_active(node, &pool.nodes)
 }
 
-/// Whether the node that it names reports, wherever that says it runs, or a member of etcd may run there: CP-3, CP-4 and CP-6 say what is to be done.
+/// Returns whether a machine without a node may still be in use: its named node is Ready, or it may run an etcd member.
+/// CP-3, CP-4 and CP-6 handle those cases.
 fn may_be_needed(cluster: &Cluster<'_>, pool: &str, node: Option<&str>) -> bool {
     let known = node.and_then(|id| cluster.pools.iter().find_map(|p| p.find(id)));
     let is_cp = cluster
@@ -328,7 +330,7 @@ fn may_be_needed(cluster: &Cluster<'_>, pool: &str, node: Option<&str>) -> bool 
         || is_cp && (is_unclear || node.is_some_and(|id| cluster.etcd.member_of(id).is_some()))
 }
 
-/// A machine of ours without a node, for two minutes and not pending, is an allocation that got lost.
+/// Releases machines that have belonged to the cluster for two minutes with neither a node nor a pending action.
 fn orphans(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     if cluster.all_used {
         return;

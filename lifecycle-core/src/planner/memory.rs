@@ -1,4 +1,4 @@
-//! What is remembered between two decisions: what is gone is forgotten, what is new is noted.
+//! Updates the memory between decisions.
 use crate::prelude::*;
 use crate::{
     ClusterMemory, Machine, MachineMemory, Memory, Millis, NodeMemory, PoolMemory, Verb,
@@ -11,7 +11,7 @@ use crate::planner::Draft;
 use crate::planner::quarantine::{DAY_MS, lift_quarantines, remember_exclusion};
 use crate::planner::suspension::remember_rollout;
 
-/// Carries memory on: what is gone is forgotten, what is new is noted, failures are counted once.
+/// Builds the next memory: drops obsolete entries, adds new ones, and counts each failure once.
 pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft) {
     let (seen, old) = (&fleet.seen, fleet.seen.memory);
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
@@ -64,7 +64,7 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft) {
     lift_quarantines(fleet, out);
 }
 
-/// Somebody has asked for the cluster to go.
+/// Returns whether a delete or abort was requested for the cluster.
 fn goes(cluster: &Cluster<'_>) -> bool {
     cluster.spec.delete_requested_ms.is_some() || cluster.spec.abort_requested_ms.is_some()
 }
@@ -117,7 +117,7 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft) {
     }
 }
 
-/// It carries a cluster's name and no node is on it.
+/// Returns whether the machine is allocated to a cluster but has no node.
 fn is_lost(fleet: &Fleet<'_>, m: &Machine) -> bool {
     let cluster = m.owner.as_ref().and_then(|o| fleet.find(&o.cluster));
     let is_on_it = |node: &NodeView<'_>| node.system_id() == Some(&m.system_id);
@@ -126,7 +126,7 @@ fn is_lost(fleet: &Fleet<'_>, m: &Machine) -> bool {
         && cluster.is_some_and(|c| !c.is_unseen() && !c.nodes().any(is_on_it))
 }
 
-/// A machine's memory in the making, carried over on first use.
+/// Returns a machine's entry in the next memory, copying the previous entry on first use.
 pub(crate) fn entry<'o>(
     seen: &Seen<'_>,
     system_id: &str,
@@ -157,7 +157,7 @@ fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out:
     out.pools[pool.number] = mem;
 }
 
-/// The memory of the next decision: nothing is kept of what there is nothing to remember of.
+/// Returns the final memory, without empty entries.
 pub(crate) fn to_keep(fleet: &Fleet<'_>, mut memory: Memory, pools: Vec<PoolMemory>) -> Memory {
     let nothing = ClusterMemory::default();
     memory.clusters.retain(|_, m| *m != nothing);
@@ -167,7 +167,7 @@ pub(crate) fn to_keep(fleet: &Fleet<'_>, mut memory: Memory, pools: Vec<PoolMemo
     memory
 }
 
-/// The largest number that anything still shows.
+/// Returns the highest node number in any node, machine, pending action or etcd member of the pool.
 fn last_k(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
     let nodes = pool.nodes.iter().map(|view| view.id);
     let named = cluster.named.iter().copied();
@@ -190,7 +190,7 @@ fn last_k(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
     most
 }
 
-/// What was decided and must be remembered: rungs taken, releases tried again. Only what is left of the plan counts.
+/// Records the power actions and release retries of the final action list in memory.
 pub(crate) fn note_actions(fleet: &Fleet<'_>, out: &mut Draft) {
     let now = Some(fleet.seen.now);
     let actions = core::mem::take(&mut out.actions);

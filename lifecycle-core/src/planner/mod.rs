@@ -1,15 +1,16 @@
-//! What to do next. [`decide`] goes through the fleet once, by the rules of one planner.
+//! The rules that determine the next actions. [`decide`] applies them once to every cluster and gateway.
 //!
-//! `docs/engine.md` explains the rules by their names (`CP-12`, `W-e`, `3.5.2b`). They read the `fleet` and write a draft of the decision.
+//! `docs/engine.md` explains each rule by its ID, such as `CP-12`, `W-e` or `3.5.2b`. The rules read the indexed state
+//! in `fleet` and write to a draft of the decision.
 //!
-//! | Files | What they hold |
+//! | Source files | Contents |
 //! |---|---|
-//! | `decide` | the order in which everything is decided |
-//! | `engine` | the engine's own rules, in the order in which they are tried |
-//! | `cluster_api`, `rolling_update` | the rules of Cluster API, which Palette follows |
-//! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette` | what both do alike |
-//! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator` | what rules write, and who gets which machine |
-//! | `rule`, `explain`, `shortage`, `waits`, `wakeup`, `status` | what is said of it |
+//! | `decide` | Entry point, and the order of the rules |
+//! | `engine` | The engine's own rules |
+//! | `cluster_api`, `rolling_update` | Model of Cluster API's rules, which Palette follows |
+//! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette` | Rules that both planners share |
+//! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator` | Rule inputs and outputs, guards, and machine allocation |
+//! | `rule`, `explain`, `shortage`, `waits`, `wakeup`, `status` | Explanations, wake-up times and status |
 pub(crate) mod actions;
 pub(crate) mod allocator;
 pub mod cluster_api;

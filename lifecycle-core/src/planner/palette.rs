@@ -1,11 +1,11 @@
-//! Clusters and gateways that Palette manages: watched, never worked on.
+//! Status of Palette-managed clusters and gateways, for which the engine returns no actions.
 use crate::prelude::*;
 use crate::{ConditionCode, State};
 
 use crate::fleet::{Cluster, Pool, Seen};
 use crate::planner::{Draft, Rule};
 
-/// A word of Palette's that says where a cluster or gateway stands.
+/// Returns whether this is a Palette state that the engine recognizes.
 fn is_known(word: &str) -> bool {
     matches!(
         word,
@@ -22,7 +22,7 @@ fn is_known(word: &str) -> bool {
     )
 }
 
-/// Palette's troubles become conditions; while Palette works on it, it is asked again soon.
+/// Converts Palette's state to conditions and explanations, and polls while Palette is busy.
 pub(crate) fn conditions(seen: &Seen<'_>, cluster: &Cluster<'_>, state: State, out: &mut Draft) {
     let gateway = seen.observed.pcgs.get(cluster.id);
     let gateway = gateway.filter(|_| cluster.is_pcg);

@@ -1,33 +1,34 @@
-//! What the guards let the rules do to one cluster; decided before the first rule plans.
+//! The actions that the safety checks allow for one cluster, determined before any rule runs.
 use crate::prelude::*;
 use crate::{Action, Verb};
 
 use crate::fleet::Cluster;
 use crate::planner::Demand;
 
-/// Everything, unless a guard says otherwise.
+/// The set of allowed actions. By default, all actions are allowed.
 #[derive(Default)]
 pub(crate) enum Permit {
     #[default]
     Everything,
-    /// What takes nothing away that works.
+    /// Only actions that remove no working node.
     Additions(Additions),
-    /// Only drains are taken back.
+    /// Only `CancelDrain`.
     CancelledDrains,
 }
 
-/// What is allowed while nothing that works may go.
+/// The exceptions that apply while working nodes must not be removed.
 pub(crate) struct Additions {
-    /// New nodes may take the place of lost ones.
+    /// Whether new nodes may be created to replace failed nodes.
     may_grow: bool,
-    /// Nodes that have never joined: their machines may be given back.
+    /// Nodes that have never joined, whose machines may be released.
     not_joined: BTreeSet<String>,
     /// Nodes whose machines may be power-cycled.
     may_cycle: BTreeSet<String>,
 }
 
 impl Permit {
-    /// `may_grow`: new nodes may take the place of lost ones; `may_cycle`: control-plane machines may be power-cycled.
+    /// Allows only non-destructive actions. `may_grow` also allows replacement nodes, and `may_cycle` allows
+    /// power-cycling control-plane machines.
     pub(crate) fn additions(cluster: &Cluster<'_>, may_grow: bool, may_cycle: bool) -> Self {
         let id = |node: &crate::fleet::node::NodeView<'_>| node.id.to_owned();
         let cp = cluster.cp().filter(|_| may_cycle);

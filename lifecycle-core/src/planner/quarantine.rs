@@ -1,4 +1,4 @@
-//! 3.5.6 Quarantine: machines that fail are left alone for a while, unless the revision is at fault; and those that their host excludes.
+//! Rule 3.5.6: quarantine of failed machines, and exclusions set by the caller.
 use crate::prelude::*;
 use crate::{Action, Machine, Memory, Millis, Verb, ms_of};
 
@@ -7,11 +7,12 @@ use crate::planner::memory::entry;
 use crate::planner::suspension::rollout;
 use crate::planner::{Draft, actions};
 
-/// So long a failure counts.
+/// Time for which a failure is remembered.
 pub(super) const DAY_MS: Millis = 86_400_000;
 const FAILURES_KEPT: usize = 8;
 
-/// Counts a failure of the node's machine once in the node's life; true if it was new.
+/// Records a failure of the node's machine, at most once per node, and quarantines the machine. Returns true if the
+/// failure is new.
 pub(super) fn count_failure(
     fleet: &Fleet<'_>,
     node: &NodeView<'_>,
@@ -38,7 +39,8 @@ pub(super) fn count_failure(
     true
 }
 
-/// A machine whose node is removed as unhealthy has failed: once it is released, since a drain may still be cancelled.
+/// Records a failure for each unhealthy node whose machine is released. The drain is too early for this, because it can
+/// be cancelled.
 pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft) {
     let grace_ms = ms_of(fleet.seen.policy.grace_s);
     let unhealthy = |view: &NodeView<'_>| {
@@ -61,7 +63,7 @@ pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft) {
     }
 }
 
-/// What its host says of a machine in use may not be said any more once it is free.
+/// Remembers a caller's exclusion, which the caller may stop reporting once the machine is free.
 pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft) {
     let excluded = m.excluded.as_ref();
     let Some(excluded) = excluded.filter(|it| fleet.seen.now < it.until_ms) else {
@@ -72,8 +74,8 @@ pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft
     mem.excluded = Some(excluded.why.clone());
 }
 
-/// Two machines failing with one target and no success of it in 24 h: the revision's fault, not the machines'. Their quarantines are lifted;
-/// of others that fail again and again somebody should know.
+/// Lifts quarantines if a revision failed on two machines and had no success in 24 hours, because the revision is then
+/// at fault. Otherwise, reports machines that fail repeatedly.
 pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft) {
     let now = fleet.seen.now;
     let succeeded = |node: &NodeView<'_>| {
@@ -108,7 +110,7 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft) {
     }
 }
 
-/// A machine that has just failed once more than it may.
+/// Suggests marking a machine as broken when a new failure reaches `suggest_broken_after`.
 fn suggest_broken(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,

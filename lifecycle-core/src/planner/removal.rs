@@ -1,4 +1,4 @@
-//! 3.4 A node on its way out: drained, then taken out one step per decision, each read off the observation; and its opposite, the cancelled drain.
+//! Rule 3.4 for node removal: the drain, its cancellation, and one removal step per decision.
 use crate::prelude::*;
 use crate::{Action, ConditionCode, UnblockKind, Verb, ms_of};
 
@@ -7,7 +7,7 @@ use crate::fleet::{NodeView, Pool};
 use crate::planner::{Context, Draft, Reason, Rule, actions};
 
 impl Context<'_, '_> {
-    /// M-4 While storage rebuilds what a node held, the next one stays.
+    /// M-4: returns whether the node must stay until a storage rebuild finishes, and explains the wait.
     fn waits_for_storage(&self, node: &NodeView<'_>, out: &mut Draft) -> bool {
         let Some(what) = self.cluster.record.rebuilding.as_deref() else {
             return false;
@@ -22,7 +22,7 @@ impl Context<'_, '_> {
         true
     }
 
-    /// Drain, with its deadline: short for an unhealthy node.
+    /// Drains a node. An unhealthy node gets a shorter deadline.
     pub(crate) fn drain(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft) {
         if !node.unhealthy && self.waits_for_storage(node, out) {
             return;
@@ -38,7 +38,7 @@ impl Context<'_, '_> {
         out.act_and_say(action, self.node(node.id), "draining {node}: {why}", facts);
     }
 
-    /// CancelDrain, unless an action on the node is under way; the hold-off begins.
+    /// Cancels a drain and starts the `cancel_hold_s` delay, unless the node has a pending action.
     pub(crate) fn cancel(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft) {
         if node.pending {
             return;
@@ -50,7 +50,7 @@ impl Context<'_, '_> {
         out.act_and_say(action, self.node(node.id), text, facts);
     }
 
-    /// Carries the next commit step out.
+    /// Performs the next removal step for a drained node.
     pub(crate) fn commit(&self, node: &NodeView<'_>, out: &mut Draft) {
         if node.pending {
             let text = "{node} is drained and being removed";
@@ -75,7 +75,8 @@ impl Context<'_, '_> {
         }
     }
 
-    /// DetachEndpoint → MoveEtcdLeader → RemoveEtcdMember → Release; what the observation shows as done is not done again.
+    /// Returns the first step that is not done yet: `DetachEndpoint`, `MoveEtcdLeader`, `RemoveEtcdMember` or
+    /// `Release`.
     fn next_step(&self, node: &NodeView<'_>) -> Option<Action> {
         if node.is_attached() == Some(true) {
             return Some(actions::detach(self, node));
@@ -93,7 +94,7 @@ impl Context<'_, '_> {
     }
 }
 
-/// The new leader: a healthy voter that is up to date, newest, lowest id.
+/// Picks the next etcd leader among the healthy voters: up to date, then newest, then lowest ID.
 fn heir<'p>(pool: &'p Pool<'_>, node: &NodeView<'_>) -> Option<&'p str> {
     let others = pool.nodes.iter().filter(|y| y.id != node.id);
     others

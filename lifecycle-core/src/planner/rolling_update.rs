@@ -1,62 +1,66 @@
-//! One pass of Cluster API's MachineDeployment rollout, on counts alone: how many machines each MachineSet should have next.
+//! One reconcile pass of a Cluster API MachineDeployment rollout, computed from replica counts.
 use crate::prelude::*;
 
-/// Machines of one template, as a MachineSet counts them.
+/// Replica counts of one Cluster API MachineSet.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MachineSet {
-    /// Machines it is told to have (`spec.replicas`).
+    /// Desired number of machines (`spec.replicas`).
     pub wanted: u32,
-    /// Machines it has, those on their way out included (`status.replicas`).
+    /// Current number of machines, including those being deleted (`status.replicas`).
     pub present: u32,
-    /// Machines that are available (`status.availableReplicas`).
+    /// Number of available machines (`status.availableReplicas`).
     pub available: u32,
 }
 
-/// Machines that change in place instead of being replaced.
+/// Counts of machines that are updated in place instead of being replaced.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct InPlace {
-    /// Machines that came over from an old set since the last pass; the new set's `wanted` does not count them yet.
+    /// Number of machines that moved from an old MachineSet since the last pass. The new MachineSet's `wanted` does not
+    /// include them yet.
     pub moved: u32,
-    /// Machines of the new set that are still being changed.
+    /// Number of machines in the new MachineSet that are still being updated.
     pub updating: u32,
 }
 
-/// A MachineDeployment, as counts.
+/// Replica counts and rolling update limits of a Cluster API MachineDeployment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MachineDeployment {
-    /// Machines wanted in all (`spec.replicas`).
+    /// Desired total number of machines (`spec.replicas`).
     pub size: u32,
-    /// Most machines above `size` at a time (`maxSurge`, percentages already taken).
+    /// Maximum number of machines above `size` (`maxSurge`), as an absolute number.
     pub max_surge: u32,
-    /// Most machines below `size` at a time (`maxUnavailable`); 1 if both are 0.
+    /// Maximum number of unavailable machines (`maxUnavailable`), as an absolute number. Treated as 1 if both limits
+    /// are 0.
     pub max_unavailable: u32,
-    /// The set of the present template.
+    /// The MachineSet of the current template.
     pub new: MachineSet,
-    /// The sets of earlier templates, oldest first.
+    /// The MachineSets of earlier templates, oldest first.
     pub old: Vec<MachineSet>,
-    /// Present if machines of the old sets can be changed in place.
+    /// Set this if machines of the old MachineSets can be updated in place.
     pub in_place: Option<InPlace>,
 }
 
-/// What each set should have next.
+/// The replica count that each MachineSet should have after one reconcile pass.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Targets {
-    /// The new set.
+    /// Desired replicas of the new MachineSet.
     pub new: u32,
-    /// The old sets, in the order given.
+    /// Desired replicas of each old MachineSet, in input order.
     pub old: Vec<u32>,
-    /// How many machines that leave the old sets move over to the new one at most; the others are deleted.
+    /// Maximum number of machines to move from the old MachineSets to the new one. Any other machines that leave an old
+    /// MachineSet are deleted.
     pub moves: u32,
 }
 
-/// One pass of the rollout: grow the new set up to size + surge in all, then shrink the old ones by what availability leaves over, always
-/// taking it that an available machine is hit.
+/// Computes one reconcile pass of a MachineDeployment's `RollingUpdate` strategy, including in-place updates.
 ///
-/// Mirrors `RollingUpdate` of a Cluster API MachineDeployment, in-place moves included. It looks at counts only: neither at etcd nor at
-/// whether a machine will be there.
+/// The new MachineSet grows until the total reaches `size + max_surge`. The old MachineSets then shrink as far as
+/// `max_unavailable` allows, assuming that each deleted machine is an available one. The function uses only counts: it
+/// checks neither etcd nor whether MAAS has a free machine.
 ///
 /// ```
-/// use lifecycle_core::planner::{MachineDeployment, MachineSet, rolling_update};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::planner::{MachineDeployment, MachineSet, rolling_update};
 ///
 /// let six = MachineSet { wanted: 6, present: 6, available: 6 };
 /// let next = rolling_update(&MachineDeployment {
@@ -92,7 +96,7 @@ fn sum(sets: impl Iterator<Item = u32>) -> u32 {
     sets.fold(0, u32::saturating_add)
 }
 
-/// The new set: up to size + surge in all, never beyond the size.
+/// Returns the new MachineSet's replicas: at most `size`, and at most `size + max_surge` across all sets.
 fn grown(d: &MachineDeployment, new: &MachineSet) -> u32 {
     let all = d.old.iter().chain([new]);
     let total = sum(all.map(|s| s.wanted.max(s.present)));
@@ -102,7 +106,7 @@ fn grown(d: &MachineDeployment, new: &MachineSet) -> u32 {
         .min(d.size)
 }
 
-/// What may still go in this pass.
+/// The remaining scale-down budget in this pass.
 struct Leave {
     budget: u32,
     available: u32,
@@ -134,7 +138,7 @@ fn shrink_old(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets) {
     }
 }
 
-/// One old set made smaller: by its unavailable machines, or by any.
+/// Scales down one old MachineSet, optionally only by its unavailable machines.
 fn shrunk(set: &MachineSet, target: u32, broken_only: bool, leave: &mut Leave) -> u32 {
     let eligible = if broken_only {
         target.saturating_sub(set.available)
@@ -155,7 +159,7 @@ fn shrunk(set: &MachineSet, target: u32, broken_only: bool, leave: &mut Leave) -
     next
 }
 
-/// Machines are moved rather than created: the surge is dropped, or kept to one machine where nothing else would move.
+/// Prefers in-place moves to new machines. Drops the surge, but keeps one machine if nothing else would make progress.
 fn prefer_in_place(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets) {
     targets.moves = d.size.saturating_sub(new.wanted);
     if targets.moves == 0 || d.old.iter().all(|s| s.present == 0) {
@@ -179,7 +183,7 @@ fn prefer_in_place(d: &MachineDeployment, new: &MachineSet, targets: &mut Target
     targets.new = new.wanted.saturating_add(kept);
 }
 
-/// Old machines that are unavailable and that nothing else would remove: one of them goes, whatever availability says.
+/// Removes one unavailable old machine, regardless of availability, if the rollout would otherwise be stuck.
 fn break_deadlock(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets) {
     let at_rest = d.old.iter().chain([new]).all(|s| s.wanted == s.present)
         && targets.new == new.wanted

@@ -1,18 +1,18 @@
-//! What explanations name: the rules, as `docs/engine.md` names them, and the reasons for which nodes go or stay.
+//! Rule IDs and names, as listed in `docs/engine.md`, and the reasons for starting or cancelling a drain.
 use crate::Code;
 
 macro_rules! rules {
     ($($variant:ident $section:literal $name:literal)*) => {
-        /// A rule that a decision rests on.
+        /// A rule that an explanation can refer to.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(crate) enum Rule {
             $(#[doc = $section] $variant,)*
-            /// What a request would be refused for holds here too.
+            /// An admission check that also applies while the engine decides.
             Refusal(Code),
         }
 
         impl Rule {
-            /// Where `docs/engine.md` explains it.
+            /// Returns the rule's ID in `docs/engine.md`, such as `CP-12`.
             pub(crate) const fn section(self) -> &'static str {
                 match self {
                     $(Self::$variant => $section,)*
@@ -20,7 +20,7 @@ macro_rules! rules {
                 }
             }
 
-            /// What it does.
+            /// Returns the rule's descriptive name, such as `replace-outdated-workers`.
             pub(crate) const fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $name,)*
@@ -81,7 +81,7 @@ rules! {
 
 macro_rules! reasons {
     ($($name:ident $text:literal)*) => {
-        /// Why a node is drained, or its drain taken back.
+        /// The reason for starting or cancelling a drain.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(crate) enum Reason {
             $(#[doc = $text] $name,)*
@@ -97,7 +97,7 @@ macro_rules! reasons {
     };
 }
 impl Reason {
-    /// Whether the node goes for what it was made from.
+    /// Returns whether the node is drained because it is outdated.
     pub(crate) const fn is_about_age(self) -> bool {
         matches!(
             self,

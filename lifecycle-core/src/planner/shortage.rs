@@ -1,4 +1,4 @@
-//! 3.5.5 What is said of a demand that is not served: what is short, and when it may be there.
+//! Rule 3.5.5: explanations for unserved demands, with the missing resource and its expected time.
 use crate::prelude::*;
 use crate::{Args, Code, ConditionCode, Millis, OnNoSpare, PoolSpec, UnblockKind};
 
@@ -8,7 +8,8 @@ use crate::planner::allocator::Lack;
 use crate::planner::demand::Short;
 use crate::planner::{Context, Draft, Rule};
 
-/// What is short: machines as a whole, machines for one of its pools, or addresses of a subnet. `keeper`: who keeps machines that would fit.
+/// Explains why a cluster cannot start: too few machines in total, too few for one pool, or too few addresses. `keeper`
+/// is an earlier cluster that holds back matching machines.
 pub(crate) fn say_cannot_start(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
@@ -65,14 +66,14 @@ pub(crate) fn say_cannot_start(
     say_until(first_ms, about, &text, facts, lack.short, out);
 }
 
-/// Which subnet is short of addresses, and what its range is.
+/// Returns the facts about a subnet that is short of addresses.
 fn address_facts(fleet: &Fleet<'_>, subnet: Option<&str>, need: u32, left: u32) -> Args {
     let known = subnet.and_then(|id| fleet.seen.subnets.get(id));
     let range = known.map_or_else(String::new, |s| s.cidr.to_string());
     facts! {"need": need, "available": left, "subnet": subnet.unwrap_or(""), "range": range}
 }
 
-/// What keeps single machines out, by what that is.
+/// Describes the constraints that rule out free machines.
 fn say_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> String {
     let mut known = fleet.supply.near_misses.borrow_mut();
     let found = known.entry(pool.kind);
@@ -84,7 +85,7 @@ fn say_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> Stri
     format!("; {lead}: {{near_misses}}")
 }
 
-/// What a pool asks of a machine: `≥8 CPU/16384 MiB/100 GB in resource pool default, zones z1, z2`.
+/// Formats a pool's constraints, such as `≥8 CPU/16384 MiB/100 GB in resource pool default, zones z1, z2`.
 fn wants(pool: &PoolSpec) -> String {
     let mut text = format!(
         "≥{} CPU/{} MiB/{} GB in {}",
@@ -108,7 +109,7 @@ fn wants(pool: &PoolSpec) -> String {
     text
 }
 
-/// What a pool asks of a machine, and how many meet it.
+/// Returns the facts about a pool's constraints and the number of matching machines.
 fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft) -> Args {
     let fitting = fitting_any(fleet, &out.memory, core::slice::from_ref(pool));
     facts! {
@@ -116,7 +117,7 @@ fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft) -> Arg
     }
 }
 
-/// Waits for a moment, or, without one, for somebody to add capacity.
+/// Explains a wait until `first_ms`, or, if that is unknown, asks an operator to add capacity.
 fn say_until(
     first_ms: Option<Millis>,
     about: (&str, Rule),
@@ -137,7 +138,7 @@ fn say_until(
     out.blocked(about, text, facts, todo);
 }
 
-/// CapacityShort, with what is on its way and what keeps free machines out.
+/// Reports `CapacityShort`, with the machines that are becoming free and the constraints that rule out others.
 pub(crate) fn say_short(
     at: &Context<'_, '_>,
     short: Short,

@@ -1,4 +1,4 @@
-//! Where everything stands: state, progress, conditions, pools.
+//! Computes the state, progress and conditions of clusters and pools.
 use crate::model::json_name;
 use crate::prelude::*;
 use crate::{
@@ -9,7 +9,7 @@ use crate::{
 use crate::fleet::{Cluster, Fleet, NodeView, Pool, States, gateway, returning};
 use crate::planner::{Draft, suspension};
 
-/// While one of these holds, nobody can say when the cluster will be as desired.
+/// Conditions under which no completion time can be estimated.
 const OPEN_END: [ConditionCode; 9] = [
     ConditionCode::QuorumLost,
     ConditionCode::EtcdUnknown,
@@ -48,16 +48,16 @@ pub(crate) fn fleet_status(fleet: &Fleet<'_>, states: &States, out: &mut Draft) 
     status
 }
 
-/// What the explanations tell of a pool as a whole, by pools' and clusters' numbers.
+/// A summary of the explanations, by pool and cluster number.
 #[derive(Default)]
 struct Told<'o> {
-    /// For each pool that waits, what was said of it first.
+    /// The first explanation of each waiting pool.
     first: BTreeMap<usize, &'o Explain>,
-    /// Pools that somebody has to help, or one of whose nodes.
+    /// Pools that are blocked, or that have a blocked node.
     blocked: BTreeSet<usize>,
-    /// Clusters that somebody has to help, or a part of which.
+    /// Clusters that are blocked, or that have a blocked pool or node.
     stopped: BTreeSet<usize>,
-    /// Clusters for which something is done.
+    /// Clusters for which this decision has an action.
     acts: BTreeSet<usize>,
 }
 
@@ -165,7 +165,7 @@ fn cluster_status(
     }
 }
 
-/// When deleting: the last machine that was set on its way back, else when it began.
+/// Returns the last progress of a deletion: the start of the latest release, or else the start of the deletion.
 fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft) -> Option<Millis> {
     let back = cluster.machines.iter().filter(|m| m.status.is_returning());
     let back = back.map(|m| returning::since(&fleet.seen, m)).max();
@@ -204,7 +204,7 @@ fn sum(fleet: &Fleet<'_>, pools: &BTreeMap<String, PoolStatus>) -> Progress {
     }
 }
 
-/// A cluster, and what was decided about it.
+/// A cluster and the parts of the decision that its status depends on.
 struct Look<'s, 'a> {
     fleet: &'s Fleet<'a>,
     cluster: &'s Cluster<'a>,
@@ -272,7 +272,7 @@ impl Look<'_, '_> {
         }
     }
 
-    /// What the pool waits for, if it does not go on.
+    /// Returns what the pool's rollout is waiting for, or `None` if it is progressing.
     fn gate(&self, pool: &Pool<'_>) -> Option<String> {
         let holds = |code| has(self.conditions, &[code]);
         if self.fleet.seen.planner != Planner::Engine {

@@ -1,4 +1,4 @@
-//! 3.5.6 Suspended rollouts: when a rollout stops because its nodes fail or nothing moves, what it still does, and what ends that.
+//! Rule 3.5.6: suspends a rollout whose nodes fail or that makes no progress, and resumes it.
 use core::cmp::Reverse;
 
 use crate::prelude::*;
@@ -14,17 +14,18 @@ pub(crate) fn is_suspended(out: &Draft, pool: &Pool<'_>) -> bool {
     rollout(out, pool).is_some_and(|r| r.frozen_ms.is_some())
 }
 
-/// I-A4: while its pool is suspended, a healthy old node is not drained, not even as surplus.
+/// Invariant I-A4: returns whether the node is a healthy old node in a suspended pool. Such a node is not drained, even
+/// as surplus.
 pub(crate) fn protects(out: &Draft, pool: &Pool<'_>, node: &NodeView<'_>) -> bool {
     node.outdated && !node.unhealthy && is_suspended(out, pool)
 }
 
-/// The rollout to the pool's present target.
+/// Returns the memory of the rollout to the pool's current target.
 pub(crate) fn rollout<'o>(out: &'o Draft, pool: &Pool<'_>) -> Option<&'o RolloutMemory> {
     to_target(&out.pools[pool.number], pool)
 }
 
-/// Why it is suspended.
+/// Returns the reason for a suspension: `new_revision_failing` or `no_progress`.
 pub(crate) fn why_suspended(fleet: &Fleet<'_>, r: &RolloutMemory) -> &'static str {
     if r.failures >= fleet.seen.policy.failure_limit {
         "new_revision_failing"
@@ -99,14 +100,14 @@ pub(super) fn remember_rollout(
     (!finished).then_some(r)
 }
 
-/// What has failed so far does not count any more.
+/// Clears the rollout's failures and its suspension.
 fn forgive(r: &mut RolloutMemory) {
     (r.failures, r.failed_ms, r.frozen_ms) = (0, None, None);
     r.failed_machines.clear();
 }
 
-/// At the end of a decision: the progress clock stands still while the pool waits for something that is not its fault, or has nothing under
-/// way; otherwise a rollout that got nowhere for 3 × the p90 path is suspended.
+/// Suspends rollouts that have made no progress for three times the 90th-percentile replacement time. The timer
+/// restarts while a pool is idle or waits for an external cause.
 pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft) {
     let (now, timings) = (fleet.seen.now, &fleet.seen.policy.timings);
     for cluster in &fleet.clusters {
@@ -130,7 +131,7 @@ pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft) {
     }
 }
 
-/// The p90 of every step of a replacement.
+/// Returns the sum of the 90th-percentile durations of all steps of a replacement.
 fn path_s(t: &Timings, pool: &Pool<'_>) -> u32 {
     let creation = [t.allocate, t.deploy, t.join, t.settle];
     let removal = [t.drain, t.remove, t.release, pool.erase_time(t)];
@@ -138,7 +139,8 @@ fn path_s(t: &Timings, pool: &Pool<'_>) -> u32 {
     steps.fold(0, |a, s| a.saturating_add(s.p90_s))
 }
 
-/// 3.5.6 What a new node of a suspended pool is made from: what most other Active nodes are; else the target after a back-off; else nothing.
+/// Returns the revision for a new node in a suspended pool: the most common old revision, or else the target. Fails
+/// with the retry time during a back-off.
 pub(crate) fn refill_revision<'p>(
     fleet: &Fleet<'_>,
     out: &Draft,
@@ -163,7 +165,8 @@ pub(crate) fn refill_revision<'p>(
     }
 }
 
-/// Until when a failing target is not tried again: 5 min · 2^(k − limit), at most 1 h.
+/// Returns when a failing revision may be tried again. The delay starts at 5 minutes and doubles with each further
+/// failure, up to 1 hour.
 pub(crate) fn back_off(fleet: &Fleet<'_>, out: &Draft, pool: &Pool<'_>) -> Option<Millis> {
     let r = rollout(out, pool)?;
     let over = r.failures.checked_sub(fleet.seen.policy.failure_limit)?;
@@ -172,7 +175,7 @@ pub(crate) fn back_off(fleet: &Fleet<'_>, out: &Draft, pool: &Pool<'_>) -> Optio
     (fleet.seen.now < until).then_some(until)
 }
 
-/// The revision of most Active nodes; at a tie the smallest string.
+/// Returns the most common revision of the Active nodes. Ties go to the smallest string.
 pub(crate) fn majority_revision<'p>(
     pool: &'p Pool<'_>,
     counts: impl Fn(&str) -> bool,

@@ -1,4 +1,4 @@
-//! 3.11 What a pool waits for: a machine on its way back, one that fits, an approval, the end of a freeze.
+//! Explanations for a pool that waits for a release, a matching machine, an approval or a resume.
 use crate::prelude::*;
 use crate::{Code, ConditionCode, UnblockKind};
 
@@ -9,7 +9,8 @@ use crate::fleet::{Cluster, Fleet, NodeView, Phase, returning};
 use crate::planner::{Context, Draft, Rule, suspension};
 
 impl Context<'_, '_> {
-    /// Contract would lose capacity: no machine, the node's own included, fits.
+    /// Explains that Contract First would lose capacity, because neither a free machine nor the node's own machine
+    /// matches.
     pub(crate) fn say_would_lose(&self, node: &NodeView<'_>, out: &mut Draft) {
         let (seen, pool) = (&self.fleet.seen, self.pool);
         let coming = forecast_for(self.fleet, &out.memory, pool);
@@ -42,7 +43,7 @@ impl Context<'_, '_> {
         }
     }
 
-    /// M-1 How many nodes stay available while others are emptied for somebody: etcd's majority, or one.
+    /// M-1: returns the minimum number of available nodes during maintenance: etcd's quorum, or 1 for workers.
     pub(crate) fn least(&self) -> u32 {
         if self.pool.is_cp {
             quorum(self.pool.size)
@@ -51,7 +52,7 @@ impl Context<'_, '_> {
         }
     }
 
-    /// A drain would leave fewer nodes available than the floor, because an operator has taken some out of service.
+    /// Explains that a drain would leave too few nodes available, because an operator has taken nodes out of service.
     pub(crate) fn say_floor(&self, node: &NodeView<'_>, floor: u32, out: &mut Draft) {
         let is_called_for = self.rule == Rule::EmptyForMaintenance;
         let absent = |y: &&NodeView<'_>| y.is_absent() && y.phase.is_staying() && y.id != node.id;
@@ -80,7 +81,7 @@ impl Context<'_, '_> {
         out.blocked(self.node(node.id), text, facts, left_alone.back);
     }
 
-    /// After a cancelled drain the next voluntary one has to wait.
+    /// Returns whether the delay after a cancelled drain is still running, and explains the wait.
     pub(crate) fn say_hold_off(&self, out: &mut Draft) -> bool {
         let Some(until) = self.pool.hold_off_ms else {
             return false;
@@ -96,7 +97,7 @@ impl Context<'_, '_> {
         true
     }
 
-    /// ⏳R: the pool holds as many machines as it may; one must come back first.
+    /// Explains that the pool is at its machine limit until a release finishes.
     pub(crate) fn wait_for_return(&self, out: &mut Draft) {
         let (seen, pool) = (&self.fleet.seen, self.pool);
         let back = pool.in_phase(Phase::Returning);
@@ -116,7 +117,7 @@ impl Context<'_, '_> {
         out.waits(self.whole(), text, facts, until);
     }
 
-    /// A suspended rollout, and what ends it.
+    /// Explains a suspended rollout and how to resume it.
     pub(crate) fn say_suspended(&self, out: &mut Draft) {
         let Some(r) = suspension::rollout(out, self.pool) else {
             return;
@@ -134,7 +135,7 @@ impl Context<'_, '_> {
         out.blocked(self.whole(), text, facts, todo);
     }
 
-    /// If anything was done since, it was a fallback, and is called so.
+    /// Explains a fallback to Contract First, if actions were added since index `before`.
     pub(crate) fn say_fallback(&self, before: usize, out: &mut Draft) -> bool {
         let acted = out.actions.len() > before;
         if acted {
@@ -146,7 +147,7 @@ impl Context<'_, '_> {
     }
 }
 
-/// Says that a change waits for approval.
+/// Explains that a change is waiting for approval.
 pub(crate) fn say_unapproved(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     for at in Context::all(fleet, cluster) {
         let (pool, spec) = (at.pool, at.pool.spec);

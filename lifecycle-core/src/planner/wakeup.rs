@@ -1,4 +1,4 @@
-//! 3.5.7 When to ask again: every moment at which waiting ends by itself.
+//! Computes the next wake-up time from all deadlines and timers.
 use crate::prelude::*;
 use crate::{ConditionCode, Millis, Verb, ms_of};
 
@@ -61,14 +61,14 @@ fn node(
     }
 }
 
-/// When a node has been ready for long enough.
+/// Returns the time at which a node will have been Ready for `settle_s`.
 fn settle_due(fleet: &Fleet<'_>, node: &NodeView<'_>) -> Option<Millis> {
     let ready = node.observed.filter(|n| n.ready.is_true());
     let since = ready.and_then(|n| n.ready_since_ms);
     since.map(|t| t.saturating_add(ms_of(fleet.seen.policy.settle_s)))
 }
 
-/// A call that should have ended: said once its step's deadline is past, and still counted.
+/// Reports pending actions that are past their deadline. They still count as pending.
 pub(crate) fn pending(fleet: &Fleet<'_>, out: &mut Draft) {
     let t = &fleet.seen.policy.timings;
     for p in &fleet.seen.pending {

@@ -1,4 +1,4 @@
-//! 3.10 The same request under the other strategy, and with one more spare machine: each is judged and simulated as the request itself is.
+//! Alternative previews: the same request with the opposite strategy, and with one more spare machine.
 use crate::prelude::*;
 use crate::{
     Alternative, Change, ClusterSpec, Desired, Machine, MachineStatus, Plan, PoolSpec,
@@ -7,7 +7,7 @@ use crate::{
 
 use super::{Pace, Scope};
 
-/// What else could be done instead of `plan`. One that would not be admitted either is not feasible.
+/// Simulates the alternatives to `plan`. An alternative that admission rejects is not feasible.
 pub(super) fn alternatives(
     w: &World,
     request: Option<&Request>,
@@ -42,7 +42,8 @@ pub(super) fn alternatives(
     out
 }
 
-/// Contract First for Expand First and the reverse, where the request says it or else in what is desired; false: nothing can be otherwise.
+/// Swaps Expand First and Contract First in the request, or else in the desired state. Returns false if no pool can be
+/// swapped.
 fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool {
     let flip_cluster = |c: &mut ClusterSpec| {
         let cp = c.control_plane.as_mut().is_some_and(|p| flip(p, true));
@@ -79,7 +80,8 @@ fn flip(pool: &mut PoolSpec, is_cp: bool) -> bool {
     true
 }
 
-/// A machine like the smallest one that fits the pool that is short, else the first pool; without any, one that just fits.
+/// Builds a spare machine for the pool that is short, or else the first pool. It copies the smallest matching machine
+/// if there is one.
 fn spare(w: &World, request: Option<&Request>, plan: &Plan) -> Option<Machine> {
     let pool = short_pool(w, request, plan)?;
     let fitting = w.observed.machines.iter().filter(|m| m.fits(pool));

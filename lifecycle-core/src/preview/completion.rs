@@ -1,12 +1,14 @@
-//! A Palette-managed cluster as a planner needs it that is asked for by name: what Palette does not show is made up from what it does.
+//! Infers the state that Palette does not report, so that a planner can simulate a Palette-managed cluster.
 use crate::prelude::*;
 use crate::{ClusterSpec, EtcdMember, EtcdView, Machine, MachineStatus, Node, Owner, Power, World};
 
-/// The revision of nodes that are known to be older than the running update.
+/// Placeholder revision for nodes that predate the current update.
 const OLDER: &str = "older";
 
-/// Fills in machines, revisions, joins and etcd of every Palette-managed cluster: each joined control-plane node stands for a voter, healthy
-/// iff it is ready. `before`: the specifications that the nodes were made from.
+/// Fills in the machines, revisions, join times and etcd members of every Palette-managed cluster.
+///
+/// Each joined control-plane node becomes a voter, which is healthy if the node is Ready. `before` holds the specs that
+/// the nodes were created from.
 pub(crate) fn complete(w: &mut World, before: &[ClusterSpec]) {
     let managed = before.iter().filter(|c| c.managed_by.follows_cluster_api());
     for c in managed {

@@ -1,4 +1,4 @@
-//! What a plan counts while the simulation runs: peaks, minima, how long something was thin, what was taken again.
+//! Statistics that a preview collects: peaks, minimums, periods of reduced capacity and reused machines.
 use crate::fleet::etcd::tolerance;
 use crate::fleet::pool::falls_back;
 use crate::model::counted;
@@ -8,7 +8,7 @@ use crate::{
     Verb, Verdict, World, cluster_pool_key, decide, duration_text,
 };
 
-/// Something that lasts: its worst value and for how long it was so.
+/// Tracks a degraded period: its worst value and its total duration.
 #[derive(Default)]
 struct Thin {
     since_ms: Option<Millis>,
@@ -18,7 +18,7 @@ struct Thin {
 }
 
 impl Thin {
-    /// Counts the time since the last look, then notes whether it is thin now.
+    /// Adds the time since the last sample, then records the current value. `None` means not degraded.
     fn look(&mut self, now: Millis, value: Option<(i64, i64)>) {
         if let Some(since) = self.since_ms.take() {
             self.total_ms += now.saturating_sub(since);
@@ -31,7 +31,8 @@ impl Thin {
         }
     }
 
-    /// For how long, if it was at all. Where the simulation halts in it, its end is nobody's plan.
+    /// Describes how long the degraded period lasted, if there was one. It is open-ended if the simulation halted
+    /// during it.
     fn lasted(&self, halted: bool) -> Option<String> {
         if halted && self.since_ms.is_some() {
             Some("until somebody helps".to_owned())
@@ -45,16 +46,16 @@ impl Thin {
     }
 }
 
-/// A pool beside what it had: nodes that it never had are no loss.
+/// Tracks a pool's availability against the number of nodes that it has had so far.
 struct Served {
     strategy: Strategy,
-    /// Nodes that its strategy lets it go without.
+    /// Number of nodes that the strategy allows to be unavailable.
     allowed: u32,
-    /// The size last reached.
+    /// The size that the pool last reached.
     had: u32,
-    /// Fewer than its strategy keeps.
+    /// Periods with fewer available nodes than the strategy allows.
     below_floor: Thin,
-    /// Fewer than before, as its strategy has it.
+    /// Periods with fewer available nodes than before, within the strategy's limit.
     below_size: Thin,
 }
 
@@ -89,7 +90,7 @@ impl Served {
     }
 }
 
-/// The pools of clusters and gateways, with the nodes that they had when the simulation began.
+/// Returns a tracker for each pool, starting from the pool's initial node count.
 fn served(w: &World, planner: Planner) -> BTreeMap<String, Served> {
     let mut joined: BTreeMap<String, u32> = BTreeMap::new();
     for n in w.observed.nodes.iter().filter(|n| n.joined_ms.is_some()) {
@@ -105,7 +106,7 @@ fn served(w: &World, planner: Planner) -> BTreeMap<String, Served> {
     pools.collect()
 }
 
-/// Joined nodes by zone, by pool.
+/// Number of joined nodes, keyed by pool and then by zone.
 type Spread = BTreeMap<String, BTreeMap<String, u32>>;
 
 fn spread(w: &World) -> Spread {
@@ -122,7 +123,7 @@ fn spread(w: &World) -> Spread {
     spread
 }
 
-/// Where Cluster API goes on, and the engine would wait.
+/// Builds the `W_WOULD_WAIT` warning for a step at which Cluster API continues but the engine would wait.
 pub(super) fn would_wait(path: String, why: &str, hint: &str, rule: &str) -> Finding {
     let message = format!("the engine would wait here: {why}");
     let finding = Finding::new(Code::WouldWait, path, message);
@@ -137,9 +138,9 @@ pub(crate) struct Figures {
     peak_ips: BTreeMap<String, u32>,
     min_available: BTreeMap<String, u32>,
     min_tolerance: BTreeMap<String, i32>,
-    /// No member may fail, by cluster.
+    /// Periods in which etcd tolerates no member failure, by cluster.
     weak: BTreeMap<String, Thin>,
-    /// The majority is gone.
+    /// Periods in which etcd has no quorum, by cluster.
     lost: BTreeMap<String, Thin>,
     pools: BTreeMap<String, Served>,
     released: BTreeSet<String>,
@@ -161,7 +162,7 @@ impl Figures {
         }
     }
 
-    /// Looks at the world as a decision saw it.
+    /// Samples the state that a decision was based on.
     pub(crate) fn observe(&mut self, w: &World, d: &Decision) {
         let now = w.now_ms;
         for (id, status) in d.status.clusters.iter().chain(&d.status.pcgs) {
@@ -198,13 +199,13 @@ impl Figures {
         }
     }
 
-    /// So many addresses of a subnet are in use beyond those at the beginning.
+    /// Records the number of additional addresses that are in use in a subnet.
     pub(crate) fn addresses(&mut self, subnet: &str, more: u32) {
         let peak = self.peak_ips.entry(subnet.to_owned()).or_insert(0);
         *peak = (*peak).max(more);
     }
 
-    /// How many more voters of a cluster's etcd may fail, and how many there are, while it serves.
+    /// Records a running cluster's etcd failure tolerance and voter count.
     pub(crate) fn etcd(&mut self, now: Millis, id: &str, seen: Option<(i32, u32)>) {
         if let Some((left, _)) = seen {
             let least = self.min_tolerance.entry(id.to_owned()).or_insert(left);
@@ -219,7 +220,7 @@ impl Figures {
         }
     }
 
-    /// Looks at what a decision does.
+    /// Counts the reused machines and the strategy fallbacks in a decision.
     pub(crate) fn acted(&mut self, d: &Decision) {
         for a in &d.actions {
             match &a.verb {
@@ -237,7 +238,7 @@ impl Figures {
         self.fallbacks += to_u32(d.explain.iter().filter(fell_back).count());
     }
 
-    /// Pools that are drained, as long as nothing is known of what the engine would have waited for there.
+    /// Returns the pools that this decision drains and that have no `W_WOULD_WAIT` warning yet.
     fn drained(&self, d: &Decision) -> BTreeSet<String> {
         let drains = d.actions.iter();
         let drains = drains.filter(|a| matches!(a.verb, Verb::Drain { .. }));
@@ -246,7 +247,7 @@ impl Figures {
         pools.filter(|pool| !is_known(pool)).collect()
     }
 
-    /// Where Cluster API goes on and the engine would wait, that is a risk; `w` is the world in which it was decided.
+    /// Runs the engine's rules on `w`, and records a warning for each of these pools that they would block.
     pub(super) fn engines_view(&mut self, w: &World, pools: &BTreeSet<String>) {
         let waits = decide(w).explain.into_iter();
         for e in waits.filter(|e| e.verdict == Verdict::Blocked) {
@@ -258,7 +259,7 @@ impl Figures {
         }
     }
 
-    /// Pools whose nodes end in fewer zones than before, though they may use those still.
+    /// Warns about pools whose nodes end up in fewer zones, although those zones are still allowed.
     fn lost_zones(&self, w: &World) -> Vec<Finding> {
         let after = spread(w);
         let lost = |(id, pool): (&String, &PoolSpec)| {
@@ -285,7 +286,7 @@ impl Figures {
         pools.filter_map(lost).collect()
     }
 
-    /// Writes the figures into the plan. `halted`: nothing moves any more, so that what is thin now stays so.
+    /// Writes the statistics and risks into the plan. If `halted` is true, current degraded periods are open-ended.
     pub(crate) fn finish(self, plan: &mut Plan, w: &World, halted: bool) {
         plan.risks.extend(self.lost_zones(w));
         plan.peak_machines = self.peak_machines;

@@ -1,10 +1,10 @@
-//! Why a simulation came to a halt, in the terms of refusals: a code, and what to do.
+//! Converts the explanations of a halted simulation into blockers, each with a code and a hint.
 use crate::prelude::*;
 use crate::{
     Args, Code, Condition, ConditionCode, Decision, Explain, Finding, UnblockKind, Verdict,
 };
 
-/// What is blocked in the last decision, else what is waited for; each cause once.
+/// Returns one blocker per cause, from the last decision's blocked explanations, or else from its waiting ones.
 pub(super) fn halts(decision: &Decision, subject: Option<&str>) -> Vec<Finding> {
     let said = |verdict: Verdict| -> Vec<&Explain> {
         let of_subject = |e: &&Explain| subject.is_none_or(|s| is_within(&e.subject, s));
@@ -39,7 +39,7 @@ pub(super) fn halts(decision: &Decision, subject: Option<&str>) -> Vec<Finding> 
 
 const ASK: &str = "ask decide for this world: its explanations name what is awaited";
 
-/// Whether `subject` is `whole` or a part of it: `c1/w/w-1` of `c1`.
+/// Returns whether `subject` equals `whole` or is nested in it, as `c1/w/w-1` is in `c1`.
 fn is_within(subject: &str, whole: &str) -> bool {
     subject
         .strip_prefix(whole)
@@ -74,7 +74,7 @@ fn code(text: &str) -> Option<Code> {
     Code::ALL.iter().copied().find(|c| c.as_str() == text)
 }
 
-/// The condition that an explanation is about: it looks at the same facts, or is one without any.
+/// Finds the condition that matches an explanation: one with the same facts, or else one without arguments.
 fn condition(all: &[Condition], facts: &Args) -> Option<ConditionCode> {
     let same =
         |c: &&Condition| !c.args.is_empty() && c.args.keys().all(|key| facts.contains_key(key));
@@ -96,7 +96,7 @@ const fn code_of(condition: ConditionCode) -> Code {
     }
 }
 
-/// What to do: what ends the wait, in the terms of whoever asks for the change.
+/// Returns the hint that tells the user how to resolve a blocker.
 fn hint(code: Code, e: &Explain) -> String {
     let known = match code {
         Code::Capacity => "add a machine that fits, or relax what the pool asks of one",

@@ -1,4 +1,4 @@
-//! 3.10 Preview: the same decisions, taken ahead of time on a copy of the world that moves by the timing table.
+//! Previews: runs the planner on a copy of the world, advancing time by the policy's step durations.
 mod alternatives;
 mod completion;
 mod figures;
@@ -22,23 +22,28 @@ use figures::Figures;
 use halt::halts;
 pub use simulate::{Effect, Pace, Simulation};
 
-/// So often a world in which nothing happens is looked at again; some rules ask for two observations running.
+/// Number of times to poll an idle world again. Some rules need two consecutive observations.
 const LOOKS: u32 = 4;
 
-/// Nothing but wake-ups for this long: the simulation has come to a halt.
+/// Simulated time without any action or event after which the simulation counts as halted.
 const HALT_MS: Millis = 48 * 3_600_000;
 
-/// What `request` (or, without one, what is desired already) will do, step by step, under the engine's rules or Cluster API's.
+/// Simulates `request` to its end, and returns the steps, estimated duration and risks. Without a request, it simulates
+/// the current desired state.
 ///
-/// What Cluster API, and so Palette, does to clusters follows from the strategies and the step times alone. There a new node is called `new-1`, and a
-/// machine or a node is named only if it can be known.
+/// The simulation assumes that nothing fails. It runs once with median step durations and once with 90th-percentile
+/// durations. With the engine's rules, the first step is what [`decide`](crate::decide) would return now.
 ///
-/// The first step is what [`decide`](crate::decide) would do now. Faults are off; every step takes its median, and, for the second duration,
-/// its 90th percentile. A plan is not feasible if the request would be refused, if the simulation halts before everything is as desired, or if
-/// it takes more than `max_steps`.
+/// With Cluster API's rules, which Palette also follows, the steps depend only on the rolling update strategies and
+/// step durations. New nodes are called `new-1`, `new-2` and so on. A machine or node is named only if it can be
+/// predicted.
+///
+/// The plan is not feasible if the request is rejected, if the simulation stops before it reaches the desired state, or
+/// if it exceeds `max_steps`.
 ///
 /// ```
-/// use lifecycle_core::*;
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::*;
 ///
 /// let mut world = World::new(1_770_000_000_000);
 /// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));
@@ -49,9 +54,9 @@ const HALT_MS: Millis = 48 * 3_600_000;
 /// assert_eq!(plan.duration_p50_s, 10 + 900 + 120 + 60); // allocate, deploy, join, settle
 /// assert_eq!(plan.peak_machines["edge/cp"], 1);
 ///
-/// // As Palette would do it.
-/// let theirs = PreviewOptions { planner: Some(Planner::ClusterApi), ..PreviewOptions::default() };
-/// assert!(preview(&world, Some(&request), &theirs).feasible);
+/// // Preview the same request with the rules that Palette follows.
+/// let options = PreviewOptions { planner: Some(Planner::ClusterApi), ..PreviewOptions::default() };
+/// assert!(preview(&world, Some(&request), &options).feasible);
 /// ```
 #[must_use]
 pub fn preview(w: &World, request: Option<&Request>, options: &PreviewOptions) -> Plan {
@@ -74,22 +79,22 @@ pub fn preview(w: &World, request: Option<&Request>, options: &PreviewOptions) -
     plan
 }
 
-/// What is previewed.
+/// The inputs of one preview, after admission.
 struct Scope {
     world: World,
     planner: Planner,
     max_steps: u32,
-    /// The cluster or gateway asked about; absent: all.
+    /// The cluster or gateway to preview, or `None` for all of them.
     subject: Option<String>,
-    /// Why the request would not be admitted.
+    /// Errors for which admission rejects the request.
     refused: Vec<Finding>,
-    /// What should be known of it.
+    /// Warnings from admission.
     warned: Vec<Finding>,
-    /// Whether clusters are changed as Cluster API's controllers do it; gateways are simulated by its rules instead.
+    /// Whether to use the controller model in `rollout`. Gateways are simulated with the Cluster API planner instead.
     by_controllers: bool,
 }
 
-/// What the engine refuses for want of machines or addresses, and Cluster API finds out on the way.
+/// Errors that the engine reports at admission, but that Cluster API only encounters during the rollout.
 const FOUND_OUT_LATER: [Code; 5] = [
     Code::Capacity,
     Code::NoSpareSingleNode,
@@ -103,7 +108,7 @@ fn finding(r: Refusal) -> Finding {
     finding.hint(r.hint).args(r.args)
 }
 
-/// A change is not done because nobody has approved it: the end of the plan is not what was asked for.
+/// Builds the warning for a change that the plan omits because it is not approved.
 fn unapproved(path: String, revision: &str) -> Finding {
     let message = format!("the change to {revision} waits for approval");
     Finding::new(Code::RepaveNotApproved, path, message).warning()
@@ -190,7 +195,8 @@ impl Scope {
         }
     }
 
-    /// Another strategy or machine is of use only where nodes come or go, and against a refusal only where something was short.
+    /// Returns whether alternatives are useful. They are not for deletions, empty plans, or rejections other than
+    /// shortages.
     fn can_be_otherwise(&self, request: Option<&Request>, plan: &Plan) -> bool {
         let gives_back = matches!(
             request,
@@ -284,7 +290,7 @@ impl Scope {
         plan
     }
 
-    /// What is not done because nobody has approved it.
+    /// Returns a warning for each change that awaits approval.
     fn unapproved(&self, decision: &Decision) -> Vec<Finding> {
         let all = decision.status.clusters.iter();
         let asked = all.filter(|(id, _)| self.subject.as_ref().is_none_or(|s| s == *id));
@@ -300,7 +306,7 @@ impl Scope {
         findings.collect()
     }
 
-    /// Everything asked about is as desired.
+    /// Returns whether everything in scope has reached its desired state.
     fn is_done(&self, decision: &Decision) -> bool {
         let by_palette = |id: &str| {
             let mut pcgs = self.world.desired.pcgs.iter();

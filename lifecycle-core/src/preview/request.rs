@@ -1,7 +1,7 @@
-//! What a request would change though the engine refuses it: Cluster API finds out on the way that something is short.
+//! Applies a request that admission rejected, so that a preview can show where Cluster API would run out of resources.
 use crate::{ClusterSpec, Desired, ManagedBy, Repave, Request};
 
-/// Writes the request into `desired`, if it is one that can be short of anything.
+/// Writes the request into `desired` without checks, if it is a request that needs machines or addresses.
 pub(crate) fn apply(desired: &mut Desired, request: &Request) {
     let pcg = |p: &&mut crate::PcgSpec| p.id == request.subject();
     match request {
@@ -38,7 +38,7 @@ pub(crate) fn apply(desired: &mut Desired, request: &Request) {
     }
 }
 
-/// A change that is not approved keeps what it replaces.
+/// Replaces a cluster's spec. An unapproved change keeps the previous revision as the approved one.
 fn update(desired: &mut Desired, new: &ClusterSpec) {
     let Some(old) = desired.clusters.iter_mut().find(|c| c.id == new.id) else {
         desired.clusters.push(new.clone());
@@ -59,7 +59,7 @@ fn update(desired: &mut Desired, new: &ClusterSpec) {
     *old = next;
 }
 
-/// The cluster or gateway as the simulation works it: by whoever's rules, but on the machines themselves.
+/// Marks the cluster or gateway as engine-managed, so that the simulation executes actions for it under either planner.
 pub(crate) fn take_over(desired: &mut Desired, id: &str) {
     for c in desired.clusters.iter_mut().filter(|c| c.id == id) {
         c.managed_by = ManagedBy::Engine;

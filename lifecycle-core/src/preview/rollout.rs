@@ -1,8 +1,8 @@
-//! What Cluster API, and so Palette, does to the nodes of clusters, by its counts and the timing table.
+//! A model of how Cluster API's controllers, and therefore Palette, create and replace nodes.
 //!
-//! No planner is asked: which nodes are replaced follows from the strategy, and when from the step times. A node or a machine is named only
-//! where it can be known: which machine MAAS gives is chance, and so is which workers go when a pool shrinks. For clusters of the engine the smallest
-//! machine that fits is allocated by its id.
+//! It uses no planner: the strategy determines which nodes are replaced, and the step durations determine when. It
+//! names a node or machine only if that is predictable. It cannot predict which machine MAAS allocates, or which
+//! workers a scale-down removes. For an engine-managed cluster, it allocates the smallest matching machine by ID.
 use core::cmp::Reverse;
 
 use crate::fleet::etcd::quorum;
@@ -19,12 +19,12 @@ use crate::{
 use super::figures::{Figures, would_wait};
 use super::{Pace, too_many_steps, unapproved};
 
-/// Where a node is on its way, and until when.
+/// A node's lifecycle phase, with the time at which that phase ends.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
     Creating(Millis),
     Ready,
-    /// Not ready, and nothing here changes that.
+    /// The node is not Ready, and the model never recovers it.
     Unwell,
     Draining(Millis),
     Releasing(Millis),
@@ -44,26 +44,26 @@ impl Phase {
 }
 
 struct Member {
-    /// Empty where chance decides which one it is.
+    /// The node's name. Empty if it is unpredictable which node this is.
     id: String,
     is_old: bool,
     created_ms: Millis,
     phase: Phase,
-    /// What it runs on; of a new node, one of those that MAAS may give.
+    /// The node's machine. For a new node, this is one of the machines that MAAS could allocate.
     machine: Machine,
 }
 
 struct Pool {
     spec: PoolSpec,
     is_control_plane: bool,
-    /// What its nodes are made from now; absent while nothing is approved.
+    /// The target revision. `None` if no revision is approved.
     revision: Option<String>,
     nodes: Vec<Member>,
-    /// Nodes at the beginning.
+    /// Number of nodes at the start.
     had: u32,
-    /// Nodes created so far.
+    /// Number of nodes created so far.
     created: u32,
-    /// Nodes that wait for a machine that fits.
+    /// Number of nodes that are waiting for a matching machine.
     waiting: u32,
 }
 
@@ -71,11 +71,11 @@ struct Cluster {
     spec: ClusterSpec,
     pools: Vec<Pool>,
     has_api: bool,
-    /// Whether it ever had all its nodes.
+    /// Whether the cluster has ever had all of its nodes.
     is_complete: bool,
 }
 
-/// How long a node takes to come and to go.
+/// Durations of creating, draining and releasing a node.
 #[derive(Clone, Copy)]
 struct Times {
     create_ms: Millis,
@@ -83,19 +83,19 @@ struct Times {
     release_ms: Millis,
 }
 
-/// The machines that no node has.
+/// The machines that no node uses.
 struct Machines {
-    /// The smallest first.
+    /// Free machines, smallest first.
     free: Vec<Machine>,
-    /// Those that MAAS is releasing, and when they are free.
+    /// Machines that MAAS is releasing, each with the time at which it becomes free.
     returning: Vec<(Millis, Machine)>,
     timings: Timings,
     pace: Pace,
 }
 
 impl Machines {
-    /// MAAS releases a machine until then. In bad cases it erases all disks besides: the region may want that, and the vendor's provider asks for it since its
-    /// pull request 390.
+    /// Schedules a released machine to become free. The 90th-percentile run adds a secure erase: the MAAS region may
+    /// require one, and the vendor's provider has requested one since its pull request 390.
     fn take_back(&mut self, released_ms: Millis, machine: Machine) {
         let erase = match self.pace {
             Pace::P50 => Erase::None,
@@ -114,9 +114,9 @@ impl Machines {
     }
 }
 
-/// Clusters in motion.
+/// Simulation state of the clusters that are being changed.
 pub(super) struct Rollout {
-    /// What was observed; its clock moves.
+    /// The observed world. Only its clock advances.
     world: World,
     times: Times,
     clusters: Vec<Cluster>,
@@ -146,13 +146,13 @@ impl Pool {
         to_u32(self.nodes.iter().filter(|node| is_meant(node)).count())
     }
 
-    /// As many nodes as wanted, and none that is old, or comes or goes.
+    /// Returns whether the pool is at its size, and no node is outdated or in transition.
     fn is_settled(&self) -> bool {
         let moves = |node: &Member| node.is_old || node.phase.until_ms().is_some();
         self.count(|_| true) == self.spec.size && self.count(moves) == 0
     }
 
-    /// One at a time: how many are missing now, and which one goes.
+    /// Plans one control-plane step. Returns the number of nodes to create and the indexes of the nodes to remove.
     fn control_plane(&self) -> (u32, Vec<usize>) {
         if self.count(|node| node.phase != Phase::Ready) > 0 {
             return (0, Vec::new());
@@ -185,8 +185,8 @@ impl Pool {
         }
     }
 
-    /// As a MachineDeployment: how many are missing now, and which ones go. Before the pool's turn has come, its outdated nodes are as good as
-    /// any.
+    /// Plans a MachineDeployment step. Returns the number of nodes to create and the indexes of the nodes to remove.
+    /// Outdated nodes count as current until it is the pool's turn.
     fn workers(&self, may_change: bool, has_turn: bool) -> (u32, Vec<usize>) {
         let is_outdated = |node: &Member| has_turn && node.is_old;
         let new = self.machines(|node| !is_outdated(node), self.waiting);
@@ -226,7 +226,7 @@ impl Pool {
     }
 }
 
-/// A node as it was observed.
+/// Converts an observed node to the model.
 fn member(
     w: &World,
     pool: &PoolSpec,
@@ -298,7 +298,8 @@ impl Cluster {
         self.spec.delete_requested_ms.is_some() || self.spec.abort_requested_ms.is_some()
     }
 
-    /// Whether it is not as wanted before machines are back: it needs them again, or is to give them back.
+    /// Returns whether the cluster must wait for releases to finish, either to reuse the machines or to complete its
+    /// deletion.
     fn awaits_machines(&self) -> bool {
         self.is_terminating() || self.pools.iter().any(|pool| pool.waiting > 0)
     }
@@ -310,14 +311,14 @@ impl Cluster {
         self.pools.iter().all(Pool::is_settled)
     }
 
-    /// The gateway that does not work: nothing happens without it.
+    /// Returns the cluster's gateway if it is unhealthy, which blocks all changes.
     fn broken_gateway(&self, w: &World) -> Option<&String> {
         let gateway = self.spec.pcg_id.as_ref()?;
         let seen = w.observed.pcgs.get(gateway)?;
         (!seen.healthy).then_some(gateway)
     }
 
-    /// All workers at once, then the whole control plane; nothing is drained.
+    /// Releases all workers at once, and then the whole control plane, without draining.
     fn delete(&mut self, released_ms: Millis, machines: &mut Machines) -> Vec<Action> {
         let is_left = |pool: &Pool| !pool.is_control_plane && !pool.nodes.is_empty();
         let has_workers = self.pools.iter().any(is_left);
@@ -335,14 +336,14 @@ impl Cluster {
         actions
     }
 
-    /// Whether all pools are settled whose nodes are to be replaced before those of this one.
+    /// Returns whether all pools that precede this one in `update_order` have finished.
     fn has_turn(&self, pool: &Pool) -> bool {
         let place = |pool: &Pool| self.spec.place_in_order(&pool.spec.id);
         let mut before = self.pools.iter().filter(|other| place(other) < place(pool));
         before.all(Pool::is_settled)
     }
 
-    /// What the controllers do now.
+    /// Returns the actions that the controllers take now.
     fn reconcile(&mut self, now_ms: Millis, times: Times, free: &mut Vec<Machine>) -> Vec<Action> {
         let mut control_plane = self.pools.iter().filter(|pool| pool.is_control_plane);
         // Workers join an API server; once the cluster was complete, they are not to be newer than it.
@@ -416,7 +417,7 @@ impl Cluster {
         actions
     }
 
-    /// Lets happen what is due. A node does not wait until the disks of its machine are erased.
+    /// Applies the events that are due. A node disappears without waiting for its machine's disks to be erased.
     fn pass(&mut self, now_ms: Millis, times: Times, machines: &mut Machines) -> Vec<Action> {
         let mut actions = Vec::new();
         for pool in &mut self.pools {
@@ -467,7 +468,8 @@ impl Cluster {
         }
     }
 
-    /// Addresses of a subnet that are in use beyond those at the beginning; the first control-plane node comes with the endpoint's.
+    /// Counts the additional addresses in use in a subnet. The first control-plane node also takes the endpoint
+    /// address.
     fn more_addresses(&self, subnet: &str) -> u32 {
         let of_cluster = self.spec.network.subnet.as_ref();
         let own = |pool: &Pool| pool.spec.subnet.as_ref().or(of_cluster).cloned();
@@ -482,7 +484,8 @@ impl Cluster {
         more.sum()
     }
 
-    /// How many more control-plane nodes may fail, and how many there are: each is a member of etcd from its creation until it is drained.
+    /// Returns etcd's failure tolerance and voter count. A node is a voter from the end of its creation until it is
+    /// drained.
     fn tolerance(&self) -> Option<(i32, u32)> {
         let pool = self.pools.iter().find(|pool| pool.is_control_plane)?;
         let is_well = |node: &Member| matches!(node.phase, Phase::Ready | Phase::Draining(_));
@@ -493,7 +496,7 @@ impl Cluster {
             .then_some((i32::try_from(left).unwrap_or(i32::MAX), voters))
     }
 
-    /// Why nothing moves any more, though not everything is as wanted.
+    /// Explains why the cluster stopped before it reached the desired state.
     fn blockers(&self, w: &World) -> Vec<Finding> {
         let id = &self.spec.id;
         let finding = |code, path: &str, message: String, hint: &str| {
@@ -536,7 +539,7 @@ impl Cluster {
         blocked
     }
 
-    /// Its pools that lose nodes.
+    /// Returns the cluster's pools in which the plan drains nodes.
     fn drained<'p>(&self, plan: &'p Plan) -> BTreeSet<&'p str> {
         let actions = plan.steps.iter().flat_map(|step| &step.actions);
         let own = actions.filter(|a| a.cluster() == Some(&self.spec.id));
@@ -544,7 +547,7 @@ impl Cluster {
         drains.filter_map(Action::pool).collect()
     }
 
-    /// Old nodes that somebody has taken out of service: Cluster API does not ask.
+    /// Warns about outdated nodes that are cordoned or in maintenance, which Cluster API replaces anyway.
     fn disturbed(&self, w: &World) -> Vec<Finding> {
         let is_replaced = |node: &&Node| {
             let pool = self.spec.pools().find(|pool| pool.id == node.pool);
@@ -564,7 +567,7 @@ impl Cluster {
         findings.collect()
     }
 
-    /// What is not done because nobody has approved it.
+    /// Returns a warning for each change that awaits approval.
     fn unapproved(&self) -> impl Iterator<Item = Finding> {
         let waits = |pool: &&Pool| {
             pool.spec.size > 0 && pool.revision.as_ref() != Some(&pool.spec.revision)
@@ -576,7 +579,7 @@ impl Cluster {
     }
 }
 
-/// The world as it is when it is this pool's turn: the other pools of its cluster are as desired.
+/// Returns the world as it will be on this pool's turn, with the cluster's other pools up to date.
 fn at_turn_of(world: &World, cluster: &ClusterSpec, pool: &str) -> World {
     let mut world = world.clone();
     let nodes = world.observed.nodes.iter_mut();
@@ -593,7 +596,7 @@ fn at_turn_of(world: &World, cluster: &ClusterSpec, pool: &str) -> World {
 }
 
 impl Rollout {
-    /// All clusters, or the one with this id.
+    /// Creates the model for the cluster named `subject`, or for all clusters.
     pub(super) fn new(world: &World, subject: Option<&str>, pace: Pace) -> Self {
         let t = &world.policy.timings;
         let ms = |t: StepTime| pace.ms(t);
@@ -638,7 +641,7 @@ impl Rollout {
         }
     }
 
-    /// Carries everything out and writes it down.
+    /// Runs the model to its end, and returns the plan.
     pub(super) fn run(mut self, max_steps: u32) -> Plan {
         let start = self.world.clone();
         let start_ms = start.now_ms;

@@ -1,4 +1,4 @@
-//! How a gateway reaches what is around it: Palette, MAAS, a registry of images, a proxy.
+//! Gateway connection settings for Palette, MAAS, an image registry and an HTTP proxy.
 
 use ipnet::IpNet;
 
@@ -8,96 +8,98 @@ use super::tree::Node;
 use crate::Code;
 use crate::prelude::*;
 
-/// How the installation logs in to Palette: with an API key, or with a user's e-mail address and password.
+/// URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = to_palette)]
 pub struct PaletteAccess {
-    /// Address of the console, such as `https://console.spectrocloud.com`.
+    /// URL of the Palette console, such as `https://console.spectrocloud.com`.
     #[read(with = url)]
     pub url: String,
-    /// Where the API key is read from.
+    /// Where to read the Palette API key from. Required unless you set `user` and `password`.
     pub api_key: Option<SecretSource>,
-    /// E-mail address of the user, instead of a key.
+    /// Email address of a Palette user to log in as, instead of using `api_key`. Requires `password`.
     pub user: Option<String>,
-    /// Where the user's password is read from.
+    /// Where to read the password of `user` from.
     pub password: Option<SecretSource>,
-    /// The organization, for users of several.
+    /// Palette organization to log in to, if the user belongs to more than one.
     pub organization: Option<String>,
-    /// File with the certificate of the authority that signed Palette's, if it is none of the public ones.
+    /// Path to the certificate of the private CA that signed Palette's TLS certificate. Not needed for a public CA.
     pub ca_certificate: Option<String>,
-    /// Whether Palette's certificate is not checked.
+    /// Skip verification of Palette's TLS certificate. Default: `false`.
     #[or_default]
     pub insecure: bool,
 }
 
-/// How the gateway reaches MAAS. The cloud account that is made for it has these values, too.
+/// URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct MaasAccess {
-    /// MAAS's own address as the gateway sees it, such as `http://10.11.12.13:5240/MAAS`.
+    /// MAAS URL as seen from the gateway nodes, such as `http://10.11.12.13:5240/MAAS`. Must end in `/MAAS`.
     #[read(with = maas_url)]
     pub url: String,
-    /// Where the API key (`consumer:key:secret`) is read from.
+    /// Where to read the MAAS API key (`consumer:key:secret`) from.
     pub api_key: SecretSource,
-    /// Whether every project may use the cloud account that is made for the gateway.
+    /// Share the gateway's cloud account with all Palette projects. Default: `false`.
     #[or_default]
     pub share_with_projects: bool,
-    /// Subnets whose addresses the API server's DNS name prefers, in this order.
+    /// Subnets (CIDRs), in order of preference, from which the DNS record of a cluster's API server takes its IP
+    /// addresses. Default: none.
     #[or_default]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<String>"))]
     pub preferred_subnets: Vec<IpNet>,
 }
 
-/// A registry of one's own that has the images of Palette's installation.
+/// A private container registry that hosts the images for the gateway installation.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = login)]
 pub struct ImageRegistry {
-    /// Its name.
+    /// Name of the registry.
     pub name: String,
-    /// Its address, such as `https://registry.example.com`.
+    /// URL of the registry, such as `https://registry.example.com`.
     #[read(with = url)]
     pub url: String,
-    /// The path under which the images lie.
+    /// Base path of the images within the registry.
     pub base_path: Option<String>,
-    /// File that names the mirrors of other registries.
+    /// Path to a file that maps other registries to their mirrors.
     pub mirrors: Option<String>,
-    /// File with the certificate of the authority that signed the registry's.
+    /// Path to the certificate of the CA that signed the registry's TLS certificate.
     pub ca_certificate: Option<String>,
-    /// Whether the registry's certificate is not checked.
+    /// Skip verification of the registry's TLS certificate. Default: `false`.
     #[or_default]
     pub insecure: bool,
-    /// The user.
+    /// Username for the registry. Requires `password`.
     pub user: Option<String>,
-    /// Where the user's password is read from.
+    /// Where to read the password of `user` from.
     pub password: Option<SecretSource>,
 }
 
-/// An HTTP proxy; both addresses are needed.
+/// HTTP proxy settings. Both `http_proxy` and `https_proxy` are required.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = login)]
 pub struct Proxy {
-    /// Proxy for `http://` addresses, without credentials.
+    /// Proxy URL for `http://` requests. Put credentials in `user` and `password`, not in the URL.
     #[read(with = url)]
     pub http_proxy: String,
-    /// Proxy for `https://` addresses, without credentials.
+    /// Proxy URL for `https://` requests. Put credentials in `user` and `password`, not in the URL.
     #[read(with = url)]
     pub https_proxy: String,
-    /// Hosts, domains (`.example.com`) and ranges that are reached directly: MAAS, the machines, pods and services belong here.
+    /// Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. Must include the MAAS host, the machines'
+    /// domain and subnet, and the pod and service CIDRs.
     #[or_default]
     pub no_proxy: Vec<String>,
-    /// The user, if the proxy asks for one.
+    /// Username, if the proxy requires authentication. Requires `password`.
     pub user: Option<String>,
-    /// Where the user's password is read from.
+    /// Where to read the password of `user` from.
     pub password: Option<SecretSource>,
-    /// File with the certificate of the authority that signed the proxy's.
+    /// Path to the certificate of the CA that signed the proxy's TLS certificate.
     pub ca_certificate: Option<String>,
 }
 
 impl Proxy {
-    /// Whether a host or every address of a range is reached directly.
+    /// Returns whether `no_proxy` covers this host, or every address of this CIDR.
     pub(super) fn goes_around(&self, host: &str) -> bool {
         if host == "localhost" {
             return true;
@@ -124,7 +126,7 @@ impl Proxy {
     }
 }
 
-/// The host of an address such as `http://10.11.12.13:5240/MAAS`.
+/// Returns the host part of a URL such as `http://10.11.12.13:5240/MAAS`.
 pub(super) fn host(url: &str) -> &str {
     let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
     let host = rest.split('/').next().unwrap_or_default();
@@ -134,7 +136,7 @@ pub(super) fn host(url: &str) -> &str {
     }
 }
 
-/// A user and where the password is read from: both or neither.
+/// Requires `user` and `password` to be set together.
 fn login(f: &mut Fields<'_, '_>) {
     if f.has("user") || f.has("password") {
         f.need("user");
@@ -153,7 +155,7 @@ fn to_palette(f: &mut Fields<'_, '_>) {
     }
 }
 
-/// An address that holds no credentials.
+/// Reads an HTTP or HTTPS URL, and rejects one that contains credentials.
 fn url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let text = String::read(node, path, reader)?;
     // The text is not repeated: it may hold a password.
@@ -170,7 +172,7 @@ fn url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     }
 }
 
-/// MAAS's own address.
+/// Reads a MAAS URL, which must end in `/MAAS`.
 fn maas_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let url = url(node, path, reader)?;
     if url.trim_end_matches('/').ends_with("/MAAS") {

@@ -1,4 +1,4 @@
-//! The cluster document.
+//! The cluster document (`cluster.yaml`).
 
 use super::reader::{Fields, Located, New, Read, Reader, list};
 use super::tree::{Node, Value};
@@ -12,121 +12,129 @@ use crate::{
 /// The `schema_version` that this release reads and writes.
 pub(super) const SCHEMA_VERSION: u32 = 1;
 
-/// A document that names no version has this one.
+/// Returns the default for a document that omits `schema_version`.
 pub(super) const fn this_version() -> u32 {
     SCHEMA_VERSION
 }
 
-/// A cluster as a user describes it.
+/// Desired configuration of a Kubernetes cluster on MAAS machines: the contents of `cluster.yaml`.
 ///
-/// Only data: what MAAS and Palette have to know about the cluster. `examples/cluster.yaml` explains every field.
+/// The document defines a control plane, worker pools and network ranges. Its `managed_by` field selects Palette or
+/// Cluster API to create and update the cluster. It contains no credentials. See `examples/cluster.yaml` for a
+/// commented example.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_cluster)]
 pub struct ClusterDocument {
-    /// Version of this shape: 1, also if it is left out.
+    /// Version of the document format. Must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
     #[serde(default = "this_version")]
     #[read(with = schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
-    /// Name of the cluster: lower-case letters, digits and dashes, at most 63.
+    /// Name of the cluster: 1 to 63 lowercase letters, digits and dashes.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// What the cluster is for.
+    /// Free-text description of the cluster.
     pub description: Option<String>,
-    /// Tags of the cluster in Palette: `key:value`, or a bare word.
+    /// Palette tags for the cluster, each either `key:value` or a single word. Default: none.
     #[or_default]
     pub tags: Vec<String>,
-    /// Who carries the cluster out: `palette` (default) or `cluster_api` with its provider for MAAS. `engine` is for plans only: nothing here carries that out.
+    /// Back end that creates and updates the cluster: `palette`, or `cluster_api` (Cluster API with the MAAS provider).
+    /// You can also preview a cluster with `engine`, but not apply it. Default: `palette`.
     #[serde(default = "palette", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
-    /// The cluster profile and what is changed in its packs. Needed when Palette carries the cluster out.
+    /// Palette cluster profile to deploy, with optional pack overrides. Required when `managed_by` is `palette`.
     pub cluster_profile: Option<ClusterProfile>,
-    /// The cloud account that Palette uses to reach MAAS. Needed when Palette carries the cluster out.
+    /// Palette cloud account that gives access to MAAS. Required when `managed_by` is `palette`.
     pub cloud_account: Option<CloudAccount>,
-    /// DNS domain of the machines in MAAS. It cannot change later.
+    /// MAAS DNS domain of the cluster's machines. Cannot be changed after the cluster is created.
     pub domain: String,
-    /// Image as MAAS names it (`ubuntu/jammy`, `custom/golden`). When Palette carries the cluster out, the profile's OS pack decides. Cluster API
-    /// needs an image with Kubernetes.
+    /// MAAS image to deploy, such as `ubuntu/jammy` or `custom/golden`. Cluster API requires an image that includes
+    /// Kubernetes. With Palette, the OS pack of the cluster profile selects the image.
     pub image: Option<String>,
-    /// Kubernetes version of the nodes, as in the profile: lets version rules be checked before anything is sent.
+    /// Kubernetes version of the nodes, such as `1.33.4`. Required with Cluster API. With Palette, set it to the
+    /// cluster profile's version so that upgrade rules are checked before any request is sent.
     pub kubernetes_version: Option<Version>,
-    /// Public SSH keys that may log in to the nodes.
+    /// Public SSH keys that are authorized to log in to the nodes. Default: none.
     #[or_default]
     #[read(with = ssh_keys)]
     pub ssh_keys: Vec<String>,
-    /// NTP servers instead of the image's own.
+    /// NTP servers for the nodes. Default: the servers configured in the image.
     #[or_default]
     pub ntp_servers: Vec<String>,
-    /// Whether MAAS makes VM hosts of the cluster's servers, on which other clusters have virtual machines (`on_vm_hosts`). Its network plugin has to
-    /// leave the servers' own network alone: Cilium does, Calico does not.
+    /// Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. The
+    /// CNI plugin must not alter the host network: Cilium works, but Calico does not. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub vm_hosts: bool,
-    /// Address ranges.
+    /// IP address ranges for machines, pods and services.
     #[or_default]
     pub network: NetworkDocument,
-    /// The control-plane pool.
+    /// Size, machine constraints and update settings of the control plane.
     pub control_plane: ControlPlaneDocument,
-    /// The worker pools.
+    /// Worker pools of the cluster. Default: none.
     #[or_default]
     pub workers: Vec<WorkerPoolDocument>,
-    /// Names of worker pools in the order in which their outdated nodes are replaced: each after the one before it is done, pools that are not
-    /// named last. Absent: Palette chooses, and the engine goes by their names.
+    /// Names of worker pools, in the order in which to update them. Each pool starts after the previous one finishes,
+    /// and unlisted pools go last. By default, Palette chooses the order and the engine sorts by name.
     #[or_default]
     pub update_order: Vec<String>,
-    /// `apply` does not begin if more machines in use would be lost: so many, or a share of those that there are, rounded down.
+    /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
+    /// fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
+    /// Default: no limit.
     pub max_lost: Option<Pct>,
-    /// Kubernetes manifests that the new cluster gets, its network plugin above all: files beside the document, or the text itself if it has
-    /// several lines. For Cluster API; with Palette the cluster profile has them.
+    /// Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is a path relative to the
+    /// document, or inline multi-line YAML. Cluster API only: with Palette, add packs to the cluster profile instead.
+    /// Default: none.
     #[or_default]
     pub addons: Vec<String>,
-    /// Management features.
+    /// Palette management features: OS patching, scans and backups. All are disabled by default.
     #[or_default]
     pub features: Features,
 }
 
-/// A cluster profile of Palette, by name or by uid.
+/// Reference to a Palette cluster profile by name or UID, with optional overrides.
 #[plain(Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = named)]
 pub struct ClusterProfile {
-    /// Name of the profile; either this or `uid`.
+    /// Name of the cluster profile. Set either `name` or `uid`.
     pub name: Option<String>,
-    /// Uid of the profile; either this or `name`.
+    /// UID of the cluster profile. Set either `name` or `uid`.
     pub uid: Option<String>,
-    /// Version of the profile, with `name`; absent: the latest.
+    /// Version of the cluster profile. Only valid with `name`. Default: the latest version.
     pub version: Option<String>,
-    /// Pack overrides: values that replace those of the profile.
+    /// Pack values that override those of the profile for this cluster. Default: none.
     #[or_default]
     pub packs: Vec<PackOverride>,
-    /// Values of the profile's variables.
+    /// Values for the profile's variables, keyed by variable name. Default: none.
     #[or_default]
     pub variables: BTreeMap<String, String>,
 }
 
-/// A pack of the profile whose values are replaced.
+/// Overrides the values of one pack in the cluster profile.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct PackOverride {
-    /// Name of the pack in the profile.
+    /// Name of the pack in the cluster profile.
     pub name: String,
-    /// Version tag of the pack; absent: as in the profile.
+    /// Version tag of the pack. Default: the version in the cluster profile.
     pub tag: Option<String>,
-    /// The values, as the text of the pack's `values.yaml`.
+    /// Replacement contents of the pack's `values.yaml`, as a string.
     #[read(with = pack_values)]
     pub values: String,
 }
 
-/// The cloud account through which Palette reaches MAAS. MAAS's address and key are never written here.
+/// Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
+/// document.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = without_key)]
 pub struct CloudAccount {
-    /// Name of the account; it is created if there is none.
+    /// Name of the cloud account. The account is created if it does not exist.
     pub name: String,
-    /// Name of the private cloud gateway behind which MAAS is reached.
+    /// Name of the Private Cloud Gateway through which Palette reaches MAAS.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub gateway: String,
 }
@@ -140,20 +148,36 @@ pub(super) fn is_palette(by: &ManagedBy) -> bool {
     *by == ManagedBy::Palette
 }
 
+/// # Examples
+///
+/// Build a document in code and validate it offline:
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::Code;
+/// use palette_maas::lifecycle::spec::{ClusterDocument, ControlPlaneDocument, MachineRequirements};
+///
+/// let machines = MachineRequirements::new("default", 4, 8192); // resource pool, CPU cores, MiB of memory
+/// let cluster = ClusterDocument::new("edge", "maas", ControlPlaneDocument::new(2, machines));
+///
+/// let findings = cluster.check();
+/// assert_eq!(findings[0].code, Code::CpSizeEven);
+/// assert_eq!(findings[0].path, "/control_plane/size");
+/// ```
 impl ClusterDocument {
-    /// Reads a document field by field.
+    /// Parses a cluster document from a tree of YAML or JSON values.
     ///
     /// # Errors
-    /// Everything that is wrong with the document's shape, in the order of the text: unknown and missing fields, wrong types and values.
-    /// What is wrong with its meaning is [`ClusterDocument::check`]'s business.
+    /// Returns every unknown field, missing field, wrong type and malformed value, in source order. Call
+    /// [`ClusterDocument::check`] afterwards to validate the configuration itself.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
         read_root(root)
     }
 
-    /// What is wrong or risky about the document in itself, before MAAS or Palette are asked: [`validate`] of its plan, and of its
-    /// [address plan](plan_network) that part which needs no look at MAAS (how many addresses are free is not known yet).
+    /// Validates the document without contacting MAAS or Palette, and returns errors followed by warnings.
     ///
-    /// The paths are pointers into the document; errors come first.
+    /// Runs [`validate`] and the range checks of [`plan_network`]. It cannot check the number of free IP addresses. The
+    /// path of each finding is a JSON pointer into the document.
     #[must_use]
     pub fn check(&self) -> Vec<Finding> {
         let desired = Desired {
@@ -187,7 +211,7 @@ impl ClusterDocument {
         findings
     }
 
-    /// What stands in the way of virtual machines in the pool at this place.
+    /// Checks whether the pool at this path may use `on_vm_hosts`.
     fn on_vm_hosts(&self, pool: &str, in_memory: bool) -> Option<Finding> {
         let refused = |field: &str, message: &str, hint: &str| {
             let path = format!("{pool}/{field}");
@@ -213,7 +237,7 @@ impl ClusterDocument {
         Some(finding.hint(hint).warning())
     }
 
-    /// Names in `update_order` that say nothing.
+    /// Reports unknown and repeated pool names in `update_order`.
     fn order_findings(&self) -> Vec<Finding> {
         let refused = |index: usize, message: String, hint: String| {
             Finding::new(Code::Invalid, format!("/update_order/{index}"), message).hint(hint)
@@ -238,16 +262,17 @@ impl ClusterDocument {
         findings.collect()
     }
 
-    /// What the engine plans with. Pure: the same document gives the same specification, revisions included.
+    /// Converts the document to the engine's [`ClusterSpec`]. The same document always gives the same spec and
+    /// revisions.
     ///
-    /// `requested_ms` is 0; [`admit`](crate::admit) stamps it.
+    /// `requested_ms` is 0 until [`admit`](crate::admit) sets it.
     #[must_use]
     pub fn plan(&self) -> ClusterSpec {
         super::plan::cluster(self)
     }
 }
 
-/// Reads a whole document.
+/// Parses a complete document, and returns any findings in source order.
 pub(super) fn read_root<T: Read>(root: &Node) -> Result<T, Vec<Located<Finding>>> {
     let mut reader = Reader::default();
     let document = T::read(root, "", &mut reader);
@@ -261,7 +286,7 @@ pub(super) fn read_root<T: Read>(root: &Node) -> Result<T, Vec<Located<Finding>>
     }
 }
 
-/// Findings of a document's plan, with pointers into the document, errors first.
+/// Validates the desired state of a document. Returns errors first, with JSON pointers into the document.
 pub(super) fn check(desired: Desired, network: &NetworkDocument) -> Vec<Finding> {
     let mut findings = validate(&desired);
     let subnets = network.subnet(u32::MAX).into_iter().collect();
@@ -323,7 +348,7 @@ pub(super) fn schema_version(node: &Node, path: &str, reader: &mut Reader) -> Op
     }
 }
 
-/// Pack values are text: a pack's comments and order matter to whoever reads them later.
+/// Reads pack values as a string, which preserves their comments and key order.
 fn pack_values(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let Value::String(text) = &node.value else {
         let message = format!("values must be text, found {}", node.value.kind());

@@ -1,90 +1,91 @@
-//! Management features: what Palette does with a running cluster.
+//! Palette management features for a running cluster: OS patching, scans and backups.
 
 use super::Schedule;
 use super::reader::{New, Read, Reader};
 use super::tree::Node;
 use crate::prelude::*;
 
-/// Management features of a cluster. Each is off when it is left out.
+/// Palette management features of a cluster. Each feature is disabled unless you set it.
 #[plain(Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Features {
-    /// Machine management: patching of the nodes' operating system.
+    /// OS patching of the nodes. Default: disabled.
     pub machine_management: Option<OsPatching>,
-    /// Compliance and security scans.
+    /// Scheduled compliance and security scans. Default: disabled.
     pub scan_policy: Option<ScanPolicy>,
-    /// Backups.
+    /// Scheduled cluster backups. Default: disabled.
     pub backup_policy: Option<BackupPolicy>,
 }
 
-/// Patching of the nodes' operating system.
+/// Settings for patching the operating system of the nodes.
 #[plain(Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct OsPatching {
-    /// When security patches are applied; absent: never on a schedule.
+    /// Cron schedule for applying security patches. Default: no scheduled patching.
     pub schedule: Option<Schedule>,
-    /// Patch once, when a node first boots.
+    /// Apply patches once, when a node first boots. Default: `false`.
     #[or_default]
     pub patch_on_boot: bool,
-    /// Reboot nodes whose patches need it.
+    /// Reboot a node if its patches require a reboot. Default: `false`.
     #[or_default]
     pub reboot_if_required: bool,
 }
 
-/// Which scans run, and when.
+/// Schedules for Palette's compliance and security scans.
 #[plain(Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct ScanPolicy {
-    /// Configuration security, against the CIS benchmark.
+    /// kube-bench scan, which checks the cluster configuration against the CIS benchmark. Default: disabled.
     pub kube_bench: Option<Scan>,
-    /// Penetration testing.
+    /// kube-hunter scan, which runs penetration tests. Default: disabled.
     pub kube_hunter: Option<Scan>,
-    /// Conformance testing.
+    /// Sonobuoy scan, which runs the Kubernetes conformance tests. Default: disabled.
     pub sonobuoy: Option<Scan>,
 }
 
-/// One kind of scan.
+/// Settings for one type of scan.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Scan {
-    /// When it runs.
+    /// Cron schedule for the scan.
     pub schedule: Schedule,
 }
 
-/// Backups of the cluster's objects and volumes.
+/// Settings for scheduled backups of the cluster's Kubernetes objects and volumes.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct BackupPolicy {
     /// Name of the backup location in Palette.
     pub location: String,
-    /// When a backup is made.
+    /// Cron schedule for the backups.
     pub schedule: Schedule,
-    /// What the names of backups begin with.
+    /// Prefix for backup names.
     pub prefix: Option<String>,
-    /// How long a backup is kept, in hours.
+    /// Retention period of each backup, in hours. Minimum: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     #[read(with = hours)]
     pub ttl_hours: u32,
-    /// Namespaces to back up; empty: all.
+    /// Namespaces to back up. Default: all namespaces.
     #[or_default]
     pub namespaces: Vec<String>,
-    /// Back up persistent volumes too.
+    /// Also back up persistent volumes. Default: `false`.
     #[or_default]
     pub include_all_disks: bool,
-    /// Whether objects outside of namespaces are included.
+    /// Whether to back up cluster-scoped resources: `always`, `never`, or `auto` for only those related to the
+    /// backed-up objects. Default: `auto`.
     #[or_default]
     pub include_cluster_resources: IncludeClusterResources,
 }
 
-/// Whether a backup includes objects outside of namespaces.
+/// Whether a backup includes cluster-scoped (non-namespaced) resources.
 #[plain(Copy, Default, Eq, Read)]
 pub enum IncludeClusterResources {
-    /// Always.
+    /// Include all cluster-scoped resources.
     Always,
-    /// Those that belong to what is backed up.
+    /// Include only the cluster-scoped resources that are related to the backed-up objects.
     #[default]
     Auto,
-    /// Never.
+    /// Exclude all cluster-scoped resources.
     Never,
 }
 

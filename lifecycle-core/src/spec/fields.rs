@@ -1,41 +1,41 @@
-//! The table of all fields of documents: what an update makes of an edit, and whose nodes another meaning replaces.
+//! Table of all document fields: whether each can be updated, and which nodes a change replaces.
 //!
-//! Everything that has to know either of a cluster reads it here: revisions, [`rebuilds`](super::rebuilds), previews, the names of Cluster API's templates and the
-//! changes that the driver sends. A test holds the rows against the schemas.
+//! Revisions, [`rebuilds`](super::rebuilds), previews, Cluster API template names and the driver's updates all use this
+//! table. A test checks it against the JSON schemas.
 
 use crate::ManagedBy;
 
-/// What an update through Palette makes of an edit of a field.
+/// How an update of a Palette cluster handles a change to a document field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// It is carried out.
+    /// The change is applied to the cluster.
     CarriedOut,
-    /// It is refused before anything is done; the text says how to do it by hand.
+    /// The update fails before it changes anything. The string explains how to make the change manually.
     Refused(&'static str),
-    /// Nothing of the running cluster holds the field: it is read when a cluster is found, created or judged. The text says why. A value
-    /// other than the default is a warning.
+    /// The field is not stored in Palette. It is only used to find, create or validate the cluster, and the string
+    /// explains why. A non-default value produces a warning.
     OnlyRead(&'static str),
 }
 
-/// Whose nodes are replaced when a field gets another meaning.
+/// Which nodes are replaced when the value of a document field changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Replaces {
-    /// Nobody's.
+    /// No nodes are replaced.
     Nothing,
-    /// Those of the pool that the field belongs to.
+    /// The nodes of the pool that contains the field are replaced.
     Pool,
-    /// Those of the control plane.
+    /// The control-plane nodes are replaced.
     ControlPlane,
-    /// All nodes of the cluster.
+    /// All nodes of the cluster are replaced.
     All,
 }
 
-/// A field of a document.
+/// Describes one field of the cluster document and the effect of changing it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// Its JSON pointer; `*` is any place in a list.
+    /// JSON pointer of the field, where `*` matches any list index.
     pub path: &'static str,
-    /// What an update through Palette makes of an edit.
+    /// How an update of a Palette cluster handles a change to this field.
     pub edit: Edit,
     palette: Replaces,
     cluster_api: Replaces,
@@ -43,11 +43,12 @@ pub struct Field {
 }
 
 impl Field {
-    /// Whose nodes another meaning of the field replaces.
+    /// Returns which nodes the given back end replaces when this field changes.
     ///
     /// ```
-    /// use lifecycle_core::ManagedBy;
-    /// use lifecycle_core::spec::{Field, Replaces};
+    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+    /// use palette_maas::lifecycle::ManagedBy;
+    /// use palette_maas::lifecycle::spec::{Field, Replaces};
     ///
     /// let labels = Field::of_cluster("/workers/0/labels").unwrap();
     /// assert_eq!(labels.replaces(ManagedBy::Palette), Replaces::Nothing);
@@ -62,7 +63,8 @@ impl Field {
         }
     }
 
-    /// The field of a cluster's document at this place (a JSON pointer), or that lies around it, as `labels` around a label.
+    /// Looks up a field of the cluster document by JSON pointer. A pointer to a nested value, such as a single label,
+    /// returns the enclosing field.
     #[must_use]
     pub fn of_cluster(pointer: &str) -> Option<&'static Self> {
         let fields = CLUSTER_FIELDS.iter();
@@ -72,10 +74,12 @@ impl Field {
 }
 
 impl Edit {
-    /// What is made of an edit at this place of a cluster's document (a JSON pointer); `None` if no field is there.
+    /// Returns how an update handles a change at this JSON pointer of a cluster document, or `None` for an unknown
+    /// field.
     ///
     /// ```
-    /// use lifecycle_core::spec::Edit;
+    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+    /// use palette_maas::lifecycle::spec::Edit;
     ///
     /// assert_eq!(Edit::of("/workers/0/size"), Some(Edit::CarriedOut));
     /// assert!(matches!(Edit::of("/domain"), Some(Edit::Refused(_))));
@@ -86,7 +90,7 @@ impl Edit {
     }
 }
 
-/// Whether a place is this field or lies in it, as a label lies in `labels`.
+/// Returns whether `pointer` refers to this field or to a value nested in it.
 fn holds(field: &str, pointer: &str) -> bool {
     let mut tokens = pointer.split('/');
     field.split('/').all(|wanted| {
@@ -98,24 +102,24 @@ fn holds(field: &str, pointer: &str) -> bool {
 
 use Edit::{CarriedOut, OnlyRead, Refused};
 
-/// Whose nodes are replaced through Palette, through Cluster API, and by the engine.
+/// The nodes that Palette, Cluster API and the engine replace, in that order.
 type Whose = [Replaces; 3];
 
 const NOBODY: Whose = [Replaces::Nothing; 3];
 const ALL: Whose = [Replaces::All; 3];
-/// Cluster API has no profiles.
+/// For cluster profile fields, which Cluster API does not use.
 const BY_PROFILE: Whose = [Replaces::All, Replaces::Nothing, Replaces::All];
-/// The profile of Palette decides.
+/// For fields that Palette takes from the cluster profile instead.
 const WITHOUT_PROFILE: Whose = [Replaces::Nothing, Replaces::All, Replaces::All];
 const POOL: Whose = [Replaces::Pool; 3];
-/// Cluster API's provider makes no machine by it.
+/// For fields that are not part of Cluster API's machine template.
 const NOT_BY_PROVIDER: Whose = [Replaces::Pool, Replaces::Nothing, Replaces::Pool];
-/// Only kubeadm's settings hold it, which a node reads once.
+/// For fields in the kubeadm configuration, which a node reads only when it joins.
 const BY_KUBEADM: Whose = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
 const CONTROL_PLANE_BY_KUBEADM: Whose =
     [Replaces::Nothing, Replaces::ControlPlane, Replaces::Nothing];
 
-/// Only Cluster API's provider has it.
+/// For fields that only the Cluster API MAAS provider supports.
 const BY_PROVIDER: Whose = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
 
 const fn row(path: &'static str, edit: Edit, whose: Whose) -> Field {
@@ -141,7 +145,7 @@ const NO_SPREAD: Edit = OnlyRead("Palette spreads nodes over zones, and no finer
 const NO_SPARE: Edit =
     OnlyRead("a request is judged by it; Palette itself always waits for a spare machine");
 
-/// Every field of a cluster's document.
+/// All fields of the cluster document, with the effect of changing each one.
 pub const CLUSTER_FIELDS: &[Field] = &[
     row(
         "/schema_version",
@@ -350,7 +354,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     ),
 ];
 
-/// Every field of a document of machine pools by its JSON pointer, and whose machines another meaning replaces.
+/// All fields of the machine pools document as JSON pointers, each with the machines that a change replaces.
 pub const POOLS_FIELDS: &[(&str, Replaces)] = &[
     ("/schema_version", Replaces::Nothing),
     ("/name", Replaces::Nothing),

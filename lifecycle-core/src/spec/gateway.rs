@@ -1,4 +1,4 @@
-//! The gateway document.
+//! The gateway document (`gateway.yaml`).
 
 use ipnet::IpNet;
 
@@ -14,74 +14,89 @@ use super::{
 use crate::prelude::*;
 use crate::{Code, Desired, Finding, ManagedBy, OnNoSpare, PcgSpec, Version};
 
-/// A private cloud gateway as a user describes it: the nodes through which Palette creates and deletes clusters behind a firewall.
+/// Desired configuration of a Palette Private Cloud Gateway: the contents of `gateway.yaml`.
+///
+/// A gateway is a cluster of 1 or 3 nodes inside your network. Palette uses it to create and delete clusters on a MAAS
+/// that is behind a firewall. The document says where to read each secret from, and never contains one.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_gateway)]
 pub struct GatewayDocument {
-    /// Version of this shape: 1, also if it is left out.
+    /// Version of the document format. Must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
     #[serde(default = "this_version")]
     #[read(with = schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
-    /// Name of the gateway: lower-case letters, digits and dashes, at most 63. Clusters and gateways share one set of names.
+    /// Name of the gateway: 1 to 63 lowercase letters, digits and dashes. Must be unique among clusters and gateways.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// What the gateway is for.
+    /// Free-text description of the gateway.
     pub description: Option<String>,
-    /// Who carries the gateway out: `palette` (default). `engine` is for plans only: nothing here carries that out.
+    /// Back end that manages the gateway. You can preview a gateway with `engine`, but not apply it.
+    /// Default: `palette`.
     #[serde(default = "palette", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
-    /// How the installation reaches Palette.
+    /// Palette URL and credentials for the gateway installation.
     pub palette: Option<PaletteAccess>,
-    /// How the gateway reaches MAAS.
+    /// MAAS URL and credentials for the gateway and its cloud account.
     pub maas: Option<MaasAccess>,
-    /// A registry of one's own for the images of the installation; absent: Palette's.
+    /// Private registry that hosts the installation images. Default: Palette's registry.
     pub image_registry: Option<ImageRegistry>,
-    /// Where the token of Ubuntu Pro is read from, for nodes that are attached to it.
+    /// Where to read the Ubuntu Pro token from. Set it to attach the nodes to Ubuntu Pro.
     pub ubuntu_pro_token: Option<SecretSource>,
-    /// DNS domain of the machines in MAAS.
+    /// MAAS DNS domain of the gateway's machines.
     pub domain: String,
-    /// Kubernetes version of the nodes.
+    /// Kubernetes version of the gateway nodes, such as `1.33.4`.
     pub kubernetes_version: Option<Version>,
-    /// Public SSH keys that may log in to the nodes.
+    /// Public SSH keys that are authorized to log in to the nodes. Default: none.
     #[or_default]
     #[read(with = ssh_keys)]
     pub ssh_keys: Vec<String>,
-    /// NTP servers instead of the image's own.
+    /// NTP servers for the nodes. Default: the servers configured in the image.
     #[or_default]
     pub ntp_servers: Vec<String>,
-    /// Patching of the nodes' operating system.
+    /// OS patching of the gateway nodes. Default: disabled.
     pub machine_management: Option<OsPatching>,
-    /// Whether all of Palette's own pods are kept on control-plane nodes.
+    /// Schedule all of Palette's system pods on control-plane nodes. Default: `false`.
     #[or_default]
     pub node_affinity: bool,
-    /// Proxy of the gateway and of every cluster behind it.
+    /// HTTP proxy for the gateway and for every cluster that uses the gateway. Default: no proxy.
     pub proxy: Option<Proxy>,
-    /// Address ranges.
+    /// IP address ranges for machines, pods and services.
     #[or_default]
     pub network: NetworkDocument,
-    /// Number of nodes: 1 or 3. It can grow from 1 to 3, never shrink.
+    /// Number of gateway nodes: 1 or 3. You can scale up from 1 to 3, but not down.
     pub size: u32,
-    /// Which machines it takes.
+    /// Constraints for the MAAS machines of the gateway. Palette requires at least 4 CPU cores, 8192 MiB of memory and
+    /// a 60 GiB (65 GB) disk.
     pub machines: MachineRequirements,
-    /// What an upgrade does when no spare machine fits.
+    /// What an upgrade does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
 }
 
+/// # Examples
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::spec::{GatewayDocument, MachineRequirements};
+///
+/// let machines = MachineRequirements::new("default", 4, 8192).min_disk_gb(65);
+/// let gateway = GatewayDocument::new("edge-gateway", "lab.test", 3, machines);
+/// assert!(gateway.check().is_empty());
+/// ```
 impl GatewayDocument {
-    /// Reads a document field by field.
+    /// Parses a gateway document from a tree of YAML or JSON values.
     ///
     /// # Errors
-    /// Everything that is wrong with the document's shape, in the order of the text.
+    /// Returns every unknown field, missing field, wrong type and malformed value, in source order.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
         read_root(root)
     }
 
-    /// What is wrong or risky about the document in itself, before MAAS or Palette are asked. The paths are pointers into the document; errors
-    /// come first.
+    /// Validates the document without contacting MAAS or Palette, and returns its errors and warnings. The path of each
+    /// finding is a JSON pointer into the document.
     #[must_use]
     pub fn check(&self) -> Vec<Finding> {
         let desired = Desired {
@@ -97,7 +112,7 @@ impl GatewayDocument {
         findings
     }
 
-    /// Only Palette needs gateways.
+    /// Rejects `managed_by: cluster_api`, because only Palette uses gateways.
     fn without_palette(&self) -> Option<Finding> {
         (self.managed_by == ManagedBy::ClusterApi).then(|| {
             let message = "Cluster API reaches MAAS without a gateway";
@@ -106,7 +121,7 @@ impl GatewayDocument {
         })
     }
 
-    /// What a machine has less of than Palette's gateways need.
+    /// Reports machine constraints that are below Palette's minimum for a gateway.
     fn too_small(&self) -> impl Iterator<Item = Finding> {
         let machines = &self.machines;
         let least = [
@@ -126,7 +141,7 @@ impl GatewayDocument {
         })
     }
 
-    /// Palette counts disks in GiB: the 60 that it asks for are 65 GB.
+    /// Warns about a `min_disk_gb` of 60 to 64: Palette requires 60 GiB, which is 65 GB.
     fn short_of_gib(&self) -> Option<Finding> {
         let given = self.machines.min_disk_gb;
         let by_palette = self.managed_by == ManagedBy::Palette;
@@ -139,7 +154,7 @@ impl GatewayDocument {
         })
     }
 
-    /// What lies inside the data centre and would be looked for through the proxy.
+    /// Reports internal hosts and ranges that are missing from `no_proxy`.
     fn through_the_proxy(&self) -> impl Iterator<Item = Finding> {
         let network = &self.network;
         let range = |range: Option<IpNet>| range.map(|range| range.to_string());
@@ -165,7 +180,7 @@ impl GatewayDocument {
             })
     }
 
-    /// What the engine plans with. Pure; `requested_ms` is 0, [`admit`](crate::admit) stamps it.
+    /// Converts the document to the engine's [`PcgSpec`]. `requested_ms` is 0 until [`admit`](crate::admit) sets it.
     #[must_use]
     pub fn plan(&self) -> PcgSpec {
         super::plan::gateway(self)

@@ -1,4 +1,4 @@
-//! The document of machine pools on MAAS, without Kubernetes and without Palette.
+//! The machine pools document (`pools.yaml`), which needs only MAAS.
 
 use super::cluster::{SCHEMA_VERSION, read_root, schema_version, this_version};
 use super::reader::{Located, New, Read};
@@ -11,110 +11,130 @@ use crate::{
     Strategy, validate,
 };
 
-/// Pools of machines as a user describes them: so many, with this image.
+/// Desired configuration of one or more machine pools: the contents of `pools.yaml`.
+///
+/// A machine pool is a group of MAAS machines that run the same image. Applying the document allocates and deploys
+/// missing machines, replaces outdated machines and releases surplus machines. It requires neither Palette nor
+/// Kubernetes.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct PoolsDocument {
-    /// Version of this shape: 1, also if it is left out.
+    /// Version of the document format. Must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
     #[serde(default = "this_version")]
     #[read(with = schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
-    /// Whose the machines are; it is written on them in MAAS.
+    /// Name of this set of pools: 1 to 63 lowercase letters, digits and dashes. It is recorded on each machine in MAAS
+    /// to mark ownership.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// The pools.
+    /// The machine pools to manage.
     pub pools: Vec<MachinePool>,
-    /// How many machines of all pools MAAS deploys at a time: as many as its network and its image servers bear.
+    /// Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a value that your
+    /// network and image servers can handle. Default: 10.
     #[serde(default = "ten")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_concurrent_deploys: u32,
-    /// `apply` does not begin if more machines in use would be lost: so many, or a share of those that there are, rounded down.
+    /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
+    /// fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
+    /// Default: no limit.
     pub max_lost: Option<Pct>,
-    /// The Kubernetes cluster whose workers the machines are: their nodes are drained before they go. Their `user_data` has them join it.
+    /// Kubernetes cluster in which the machines are worker nodes. If set, each node is drained before its machine is
+    /// released or redeployed. Your `user_data` must join the machines to the cluster.
     pub kubernetes: Option<KubernetesWorkers>,
 }
 
-/// A Kubernetes cluster whose workers machines are.
+/// Connection to the Kubernetes cluster in which the machines of the pools are worker nodes.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct KubernetesWorkers {
-    /// A kubeconfig beside the document, with a token or a certificate.
+    /// Path to a kubeconfig file, relative to the document. It must authenticate with a token or a client certificate.
     pub kubeconfig: String,
-    /// Its context; absent: the current one.
+    /// Name of the kubeconfig context to use. Default: the current context.
     pub context: Option<String>,
 }
 
-/// A pool of machines.
+/// A group of MAAS machines that are deployed with the same image and user data.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct MachinePool {
-    /// Name of the pool, unique in the document.
+    /// Name of the pool: 1 to 63 lowercase letters, digits and dashes. Must be unique in the document.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// Number of machines. With `min_size` and `max_size` the pool begins with it, and `palette-maas pools scale` changes it from then on.
+    /// Number of machines. If `min_size` and `max_size` are set, this is only the initial size, and
+    /// `palette-maas pools scale` changes it afterwards.
     pub size: u32,
-    /// Fewest machines of a pool that can be scaled without its document. At least one: on it stands how many there are to be.
+    /// Minimum size to which `palette-maas pools scale` can scale the pool. Requires `max_size`. Must be at least 1,
+    /// because the desired size is stored on one of the pool's machines.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub min_size: Option<u32>,
-    /// Most machines of such a pool.
+    /// Maximum size to which `palette-maas pools scale` can scale the pool. Requires `min_size`.
     pub max_size: Option<u32>,
-    /// Which machines it takes.
+    /// Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`.
     #[or_default]
     pub machines: MachineConditions,
-    /// The image, such as `ubuntu/noble`. Machines with another one are replaced.
+    /// MAAS image to deploy, such as `ubuntu/noble`. Changing it replaces the pool's machines.
     pub image: String,
-    /// What cloud-init gets: a file beside the document, or the text itself if it has several lines. Machines with another text are replaced.
+    /// cloud-init user data: a path relative to the document, or inline multi-line text. Changing the content replaces
+    /// the pool's machines.
     pub user_data: Option<String>,
-    /// Whether machines run the image from memory: nothing of it is written to their disks. Needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1.
+    /// Deploy the image to memory (ephemeral deployment) without writing to the disks. Requires at least 16 GiB of
+    /// memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub in_memory: bool,
-    /// Names or tags of MAAS's testing scripts that a machine has to pass before it is installed. One that fails is marked as broken, and another one is taken.
+    /// Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails is
+    /// marked Broken, and another machine is allocated. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub tests: Vec<String>,
-    /// How outdated machines are replaced: `expand_first`, `contract_first` or `custom` with `max_surge` and `max_unavailable`.
+    /// Strategy for replacing outdated machines: `expand_first`, `contract_first`, or `custom` with `max_surge` and
+    /// `max_unavailable`. Default: `expand_first`.
     #[or_default]
     pub rolling_update: Strategy,
-    /// How many machines are replaced at a time.
+    /// Maximum number of machines that are replaced at the same time. Default: 1.
     #[serde(default = "one")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_parallel: u32,
-    /// Whether a replaced machine is installed anew itself, instead of another one taking its place. Needs `contract_first`, and an administrator's key.
+    /// Redeploy an outdated machine instead of replacing it with a different machine. Requires
+    /// `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
     #[or_default]
     pub same_machine: bool,
-    /// Disks whose content survives when the machine is installed anew, by the names that MAAS shows when the pool first takes the machine. Needs `same_machine`.
+    /// Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the names that MAAS shows when
+    /// the pool first allocates the machine. Requires `same_machine`. Default: none.
     #[or_default]
     pub keep_disks: Vec<String>,
-    /// How MAAS erases the disks of a released machine.
+    /// How MAAS erases the disks when a machine is released: `none`, `quick` or `secure`. Default: `none`.
     #[or_default]
     pub erase: Erase,
-    /// When a deployed machine counts as ready; absent: at once.
+    /// Readiness check for deployed machines. By default, a machine is ready as soon as it is deployed.
     #[or_default]
     pub ready: ReadyCheck,
-    /// What may be done with a machine in use that is silent, before it is replaced. Absent: nothing.
+    /// Repair steps to try on an unreachable machine before it is replaced. Default: no repair.
     pub repair: Option<Repair>,
-    /// With `kubernetes`: seconds that the pods of a node get to leave it.
+    /// Time allowed for draining a node, in seconds. Only used with `kubernetes`. Default: 900.
     #[serde(default = "quarter_of_an_hour")]
     pub drain_deadline_s: u32,
-    /// What happens then: the machine waits, or its pods are deleted.
+    /// What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` it by deleting the remaining pods.
+    /// Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
 }
 
-/// When a deployed machine counts as ready.
+/// Readiness check for the deployed machines of a pool.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct ReadyCheck {
-    /// A TCP port that has to answer at one of the machine's addresses.
+    /// TCP port that must accept connections on one of the machine's IP addresses. Default: no port check.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 65535)))]
     pub port: Option<u32>,
-    /// Seconds from its deployment. A new machine that takes longer is given back, and another one is tried.
+    /// Time that a new machine has to become ready after deployment, in seconds. A machine that takes longer is
+    /// released, and another machine is tried. Default: 900.
     #[serde(default = "quarter_of_an_hour")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub within_s: u32,
-    /// Seconds after which a machine in use that is no longer ready is replaced, or installed anew with `same_machine`. Absent: it is left as it is.
+    /// Replace an in-use machine after it has been unready for this many seconds. With `same_machine`, the machine is
+    /// redeployed instead. Default: never.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub replace_after_s: Option<u32>,
 }
@@ -141,28 +161,28 @@ fn ten() -> u32 {
     10
 }
 
-/// What a machine must be like; every condition can be left out.
+/// Constraints that a MAAS machine must meet to be allocated to a machine pool. Every constraint is optional.
 #[plain(Eq, New, Read)]
 #[serde(default, deny_unknown_fields)]
 pub struct MachineConditions {
-    /// MAAS resource pool; absent: MAAS's own, `default`. The empty text lets machines of all pools through.
+    /// MAAS resource pool to allocate from. An empty string allows any resource pool. Default: `default`.
     #[serde(default = "default_pool")]
     pub resource_pool: String,
-    /// MAAS zones; empty: any. Machines are spread over them.
+    /// MAAS availability zones to spread the machines across. Default: any zone.
     #[or_default]
     pub availability_zones: Vec<String>,
-    /// Least number of CPU cores.
+    /// Minimum number of CPU cores. Default: no minimum.
     #[or_default]
     pub min_cpu: u32,
-    /// Least memory in MiB.
+    /// Minimum memory, in MiB. Default: no minimum.
     #[or_default]
     pub min_memory_mib: u32,
-    /// Least size of the boot disk in GB (10⁹ bytes).
+    /// Minimum size of the boot disk, in GB (10⁹ bytes). Default: no minimum.
     #[or_default]
     pub min_disk_gb: u32,
-    /// Architecture as MAAS writes it, such as `amd64/generic`; absent: any.
+    /// CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture.
     pub arch: Option<String>,
-    /// MAAS tags that a machine must have, all of them.
+    /// MAAS tags that a machine must have. All listed tags are required. Default: none.
     #[or_default]
     pub tags: Vec<String>,
 }
@@ -186,7 +206,7 @@ impl Default for MachineConditions {
 }
 
 impl PoolSpec {
-    /// On machines that meet these conditions.
+    /// Sets all of the pool's machine constraints from `conditions`.
     #[must_use]
     pub fn machines(self, conditions: impl Into<MachineConditions>) -> Self {
         let conditions = conditions.into();
@@ -203,16 +223,27 @@ impl PoolSpec {
     }
 }
 
+/// # Examples
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::spec::{MachinePool, PoolsDocument};
+///
+/// let web = MachinePool::new("web", 3, "ubuntu/noble").max_parallel(2);
+/// let pools = PoolsDocument::new("lab", vec![web]);
+/// assert!(pools.check().is_empty());
+/// ```
 impl PoolsDocument {
-    /// Reads a document field by field.
+    /// Parses a machine pools document from a tree of YAML or JSON values.
     ///
     /// # Errors
-    /// Everything that is wrong with the document's shape, in the order of the text.
+    /// Returns every unknown field, missing field, wrong type and malformed value, in source order.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
         read_root(root)
     }
 
-    /// What is wrong or risky about the document in itself, before MAAS is asked. The paths are pointers into the document; errors come first.
+    /// Validates the document without contacting MAAS, and returns errors followed by warnings. The path of each
+    /// finding is a JSON pointer into the document.
     #[must_use]
     pub fn check(&self) -> Vec<Finding> {
         let mut findings = validate(&Desired {
@@ -234,15 +265,17 @@ impl PoolsDocument {
         findings
     }
 
-    /// The revisions that machines of these pools may carry, each with the one that [`plan`](Self::plan) has for the same today.
+    /// Maps each revision that an up-to-date machine may have to the equivalent revision in [`plan`](Self::plan).
     ///
-    /// A revision is written on a machine in MAAS when it is made. Earlier releases took it from the text of `user_data` as it was spelled, so that
-    /// there are several for one meaning. Whoever reads one off a machine looks it up here first; one that is not here stands for something else.
+    /// A machine's revision is stored in MAAS when the machine is deployed. Earlier releases hashed `user_data` byte
+    /// for byte, so equivalent content can have several revisions. Look up a stored revision in this map before you
+    /// compare it. A revision that is not in the map belongs to a different configuration.
     ///
     /// ```
+    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
     /// use std::collections::BTreeMap;
     ///
-    /// use lifecycle_core::spec::PoolsDocument;
+    /// use palette_maas::lifecycle::spec::PoolsDocument;
     ///
     /// let document: PoolsDocument = serde_json::from_value(serde_json::json!({
     ///     "schema_version": 1, "name": "lab",
@@ -260,7 +293,8 @@ impl PoolsDocument {
         revisions.collect()
     }
 
-    /// What the engine plans with: a cluster without a control plane. `user_data` has the texts of the pools that have one, by their names.
+    /// Converts the document to a [`ClusterSpec`] that has no control plane. `user_data` maps each pool's name to the
+    /// content of its user data, if it has any.
     #[must_use]
     pub fn plan(&self, user_data: &BTreeMap<String, String>) -> ClusterSpec {
         let mut spec = ClusterSpec::new(self.name.clone());
@@ -270,8 +304,11 @@ impl PoolsDocument {
         spec
     }
 
-    /// A short text that only documents have which want the same: programs tell by it whether they carry out one document. Where the files lie that a
-    /// document names does not matter, only what is in them; `user_data` is the same as for [`PoolsDocument::plan`].
+    /// Returns a short hash of the desired state, which lets two processes check that they are applying equivalent
+    /// documents.
+    ///
+    /// The hash depends on the content of the user data, not on its file path. Pass the same `user_data` as to
+    /// [`PoolsDocument::plan`].
     #[must_use]
     pub fn fingerprint(&self, user_data: &BTreeMap<String, String>) -> String {
         let mut wanted = self.clone();
@@ -299,10 +336,11 @@ impl PoolsDocument {
     }
 }
 
-/// What a machine needs at least to run from memory, by the MAAS provider of Cluster API.
+/// Minimum memory for in-memory deployment, as required by the Cluster API MAAS provider.
 pub(super) const MEMORY_TO_RUN_FROM_MIB: u32 = 16_384;
 
-/// How editors spell a text: its own spelling, and each with line ends and a byte order mark as they write them. None ends it with more blank lines.
+/// Returns the variants of a text that editors may produce: LF or CRLF, with or without a byte order mark, and with up
+/// to three trailing line breaks.
 fn spellings(text: &str) -> Vec<String> {
     const MOST_BLANK_LINES: usize = 3;
     let meant = super::user_data(text);
@@ -320,7 +358,7 @@ fn spellings(text: &str) -> Vec<String> {
 }
 
 impl MachinePool {
-    /// What cannot be had, or not together.
+    /// Returns the first invalid value or conflicting combination of fields.
     fn contradiction(&self, index: usize) -> Option<Finding> {
         let is_wrong = |port: u32| !(1..=65535).contains(&port);
         let keeps = !self.keep_disks.is_empty();
@@ -351,13 +389,14 @@ impl MachinePool {
         Some(Finding::new(Code::Invalid, path, message).hint(hint))
     }
 
-    /// Fewest and most machines, if the pool can be scaled without its document.
+    /// Returns `(min_size, max_size)` if both are set, which means that the pool can be scaled without editing the
+    /// document.
     #[must_use]
     pub fn bounds(&self) -> Option<(u32, u32)> {
         self.min_size.zip(self.max_size)
     }
 
-    /// What is wrong with them: the field, why, and what to do.
+    /// Validates `min_size` and `max_size`. Returns the field, message and hint of the error.
     fn wrong_bounds(&self) -> Option<(&'static str, &'static str, &'static str)> {
         match (self.min_size, self.max_size) {
             (None, None) => None,
@@ -375,13 +414,13 @@ impl MachinePool {
         }
     }
 
-    /// What its machines are made from.
+    /// Returns the hash of the pool's image, user data and `in_memory` setting.
     fn revision(&self, user_data: Option<&String>) -> Rev {
         let meant = user_data.map(|text| super::user_data(text));
         self.revision_of(&self.image, meant.as_ref())
     }
 
-    /// The same for another spelling of image and text.
+    /// Returns the revision for the given image name and user data.
     fn revision_of(&self, image: &str, text: Option<&String>) -> Rev {
         let mut parts = vec![Some(image), text.map(String::as_str)];
         // Every further field counts only where it is set: otherwise all machines in use would be outdated.
@@ -391,7 +430,7 @@ impl MachinePool {
         revision(&parts)
     }
 
-    /// The image as MAAS takes it: its system can be left out.
+    /// Returns the equivalent names of the image, with and without the operating system prefix.
     fn image_names(&self) -> Vec<String> {
         let image = &self.image;
         let others = match image.split_once('/') {
@@ -403,7 +442,7 @@ impl MachinePool {
         [vec![image.clone()], others].concat()
     }
 
-    /// Every revision that stands for the same, with today's.
+    /// Returns every equivalent revision, paired with the current revision.
     fn revisions(&self, user_data: Option<&String>) -> Vec<(Rev, Rev)> {
         let today = self.revision(user_data);
         let mut texts: Vec<Option<String>> = vec![user_data.map(|text| super::user_data(text))];

@@ -1,14 +1,15 @@
-//! What the texts in a document mean, whatever editor has written them.
+//! Normalization of SSH keys, user data and pack values, so that formatting changes do not replace nodes.
 
 use saphyr_parser::{Event, Parser, ScalarStyle};
 use serde_json::{Number, Value};
 
 use crate::prelude::*;
 
-/// The mark that editors on Windows write before UTF-8.
+/// The byte order mark that some Windows editors write at the start of a UTF-8 file.
 pub(super) const BYTE_ORDER_MARK: char = '\u{feff}';
 
-/// A public SSH key without its comment: options, type and the key itself. Two texts with the same one let the same people in.
+/// Removes the comment from a public SSH key, keeping its options, type and key data. Keys with equal results grant the
+/// same access.
 #[must_use]
 pub fn ssh_key(key: &str) -> String {
     let is_type = |word: &&str| {
@@ -21,11 +22,13 @@ pub fn ssh_key(key: &str) -> String {
     words[..end].join(" ")
 }
 
-/// The text that cloud-init gets of `user_data`, by its meaning: without a byte order mark, which would hide its first line from cloud-init, with line
-/// ends that a shell understands, and with one at the end.
+/// Normalizes cloud-init user data to LF line endings, with exactly one trailing newline.
+///
+/// Also removes a byte order mark, which would stop cloud-init from recognizing the first line.
 ///
 /// ```
-/// use lifecycle_core::spec::user_data;
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::spec::user_data;
 ///
 /// assert_eq!(user_data("\u{feff}#!/bin/sh\r\necho ready"), "#!/bin/sh\necho ready\n");
 /// ```
@@ -41,21 +44,24 @@ pub fn user_data(text: &str) -> String {
     meant
 }
 
-/// The values of a pack by their meaning: what its YAML says, whatever its order, comments, quotes and line ends. What is no YAML stays as it is.
+/// Normalizes a pack's YAML values for comparison, ignoring key order, comments, quoting and line endings. Text that is
+/// not valid YAML only has its line endings normalized.
 #[must_use]
 pub fn pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
     meaning(text, false, value).unwrap_or_else(|| as_written(text))
 }
 
-/// The same without what Kubernetes packs say of the control plane alone: Cluster API replaces no worker for it.
+/// Normalizes pack values like [`pack_values`], but omits the kubeadm settings that apply only to the control plane.
+/// Changing those settings does not replace workers.
 #[must_use]
 pub fn worker_pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
     meaning(text, true, value).unwrap_or_else(|| as_written(text))
 }
 
-/// The same as revisions have it. They are stored, so it stays as it is: other notations of numbers and of nothing count as another value.
+/// Normalizes pack values for revision hashes. Revisions are stored, so the output must never change: different
+/// notations of a number or of null remain different values.
 pub(super) fn stored_pack_values(text: &str) -> String {
     // They have an editor's mark as a part of the text, and the parser would leave it out.
     let marked = text.strip_prefix(BYTE_ORDER_MARK);
@@ -75,10 +81,10 @@ fn as_written(text: &str) -> String {
     text.lines().collect::<Vec<_>>().join("\n")
 }
 
-/// The parts of `kubeadmconfig` that only nodes with an API server have.
+/// Keys of `kubeadmconfig` that apply only to control-plane nodes.
 const OF_CONTROL_PLANE: [&str; 3] = ["\"apiServer\"", "\"controllerManager\"", "\"scheduler\""];
 
-/// YAML in one canonical line, put together from the innermost values outwards; absent where it is wrong or nested deeper than any pack's.
+/// Converts YAML to a canonical string. Returns `None` if the YAML is invalid or nested too deeply.
 fn meaning(text: &str, of_workers: bool, value_of: fn(&str) -> Option<String>) -> Option<String> {
     const KUBEADM: &str = "\"kubeadmconfig\"";
     let mut open = vec![Vec::new()];
@@ -120,7 +126,7 @@ fn meaning(text: &str, of_workers: bool, value_of: fn(&str) -> Option<String>) -
     Some(open.concat().join("\n"))
 }
 
-/// What YAML takes a bare word for, if not for text.
+/// Returns the canonical form of a plain YAML scalar that is null, a boolean or a number.
 fn value(word: &str) -> Option<String> {
     match word {
         "" | "~" | "null" | "Null" | "NULL" => return Some("null".to_owned()),
@@ -156,7 +162,8 @@ fn stored_value(word: &str) -> Option<String> {
     is_value.then(|| word.to_owned())
 }
 
-/// Whether Cluster API copies a label with this key from a Machine to its Node, also while that runs. Others are given to a node once, when it joins.
+/// Returns whether Cluster API continuously syncs this label key from a Machine to its Node. Other labels are set only
+/// once, when the node joins.
 #[must_use]
 pub fn is_synchronised(key: &str) -> bool {
     let domain = key.split_once('/').map_or("", |(domain, _)| domain);

@@ -1,25 +1,29 @@
-//! What a user writes, and how it becomes what the engine plans with.
+//! Documents: the types behind `cluster.yaml`, `pools.yaml` and `gateway.yaml`.
 //!
-//! A [`ClusterDocument`] (or [`GatewayDocument`]) names things as a user does and carries units in its field names; [`ClusterDocument::plan`] turns it into the
-//! engine's [`ClusterSpec`](crate::ClusterSpec). A document is read from a [`tree`] with positions, so that [`ClusterDocument::read`] and
-//! [`ClusterDocument::check`] can say of every mistake where it stands; five mistakes give five findings. Reading the text itself (YAML) is
-//! the driver's business.
+//! [`ClusterDocument`], [`PoolsDocument`] and [`GatewayDocument`] each have three main methods:
 //!
-//! A Rust program needs no text. `new` takes what a document must say, and each field has a method that sets it:
+//! - `read` parses the document from a [`tree`] of values, and reports every mistake with its line and column. The
+//!   driver builds that tree from YAML text.
+//! - `check` validates the document without contacting MAAS or Palette.
+//! - `plan` converts the document to the engine's input, such as a [`ClusterSpec`](crate::ClusterSpec).
+//!
+//! You can also build a document in code. `new` takes the required fields, and each field has a setter:
 //!
 //! ```
-//! use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, MachineRequirements, WorkerPoolDocument};
+//! # mod palette_maas { pub use lifecycle_core as lifecycle; }
+//! use palette_maas::lifecycle::spec::{ClusterDocument, ControlPlaneDocument, MachineRequirements, WorkerPoolDocument};
 //!
 //! let machines = MachineRequirements::new("default", 4, 8192);
 //! let cluster = ClusterDocument::new("edge", "maas", ControlPlaneDocument::new(3, machines.clone()))
 //!     .workers([WorkerPoolDocument::new("workers", 3, machines.tags(["ssd"]))])
 //!     .kubernetes_version("1.33.4".parse()?);
 //! assert_eq!(cluster.workers[0].machines.tags, ["ssd"]);
-//! # Ok::<(), lifecycle_core::ValueError>(())
+//! # Ok::<(), palette_maas::lifecycle::ValueError>(())
 //! ```
 //!
-//! No document holds a secret. Addresses and keys of MAAS and Palette come from the environment of whoever carries a cluster out; a gateway,
-//! which has to reach both by itself, names the places where its keys are read ([`SecretSource`]).
+//! Documents never contain secrets. The MAAS and Palette URLs and API keys come from the environment of the process
+//! that applies the document. A gateway needs its own credentials, so its document says where to read them from
+//! ([`SecretSource`]).
 
 mod access;
 mod cluster;
@@ -62,7 +66,7 @@ pub use schedule::Schedule;
 pub use secret::SecretSource;
 pub use template::revision as fingerprint;
 
-/// `master` is read as the control plane, and nothing prints it.
+/// Accepts `master` as an input alias for `control_plane`.
 fn canonical_name<'a>(path: &str, name: &'a str) -> &'a str {
     if path.is_empty() && name == "master" {
         "control_plane"

@@ -1,4 +1,4 @@
-//! The address ranges of a document.
+//! The `network` section of cluster and gateway documents.
 
 use core::net::IpAddr;
 
@@ -9,31 +9,34 @@ use super::tree::Node;
 use crate::Subnet;
 use crate::prelude::*;
 
-/// Address ranges of a cluster. All may be left out; what is given must be disjoint.
+/// IP address ranges of a cluster or gateway. Every range is optional, and the ranges must not overlap.
 #[plain(Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct NetworkDocument {
-    /// The MAAS subnet from which nodes get their addresses, by its range (`10.10.0.0/24`).
+    /// CIDR of the MAAS subnet in which the nodes get their IP addresses, such as `10.10.0.0/24`.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub machine_subnet: Option<IpNet>,
-    /// Range of the pods. It must not overlap the machines' or the services' range.
+    /// CIDR for pod IP addresses. Must not overlap `machine_subnet` or `service_cidr`.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub pod_cidr: Option<IpNet>,
-    /// Range of the services, between /28 and /12.
+    /// CIDR for service IP addresses. For IPv4, the prefix length must be between /12 and /28.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub service_cidr: Option<IpNet>,
-    /// Virtual address of the API server, in the machine subnet; absent: MAAS gives one.
+    /// Virtual IP address of the API server, which must be in `machine_subnet`. Only used to validate the address
+    /// ranges: MAAS assigns the actual address.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub vip: Option<IpAddr>,
-    /// Prefix length of one node's part of `pod_cidr`; absent: 24, for IPv6 64.
+    /// Prefix length of the block of `pod_cidr` that each node receives. Default: 24 for IPv4, 64 for IPv6.
     pub node_mask: Option<u8>,
-    /// Whether pods of several clusters share one routed network, so that their ranges must differ.
+    /// Set this if pod IP addresses are routed between clusters. An overlap with another cluster's pod CIDR is then an
+    /// error instead of a warning. Default: `false`.
     #[or_default]
     pub routable_pods: bool,
 }
 
 impl NetworkDocument {
-    /// The machine subnet as the engine knows it, with this many free addresses.
+    /// Converts `machine_subnet` to the engine's [`Subnet`] with `free_ips` free addresses. Returns `None` if it is not
+    /// set.
     #[must_use]
     pub fn subnet(&self, free_ips: u32) -> Option<Subnet> {
         self.machine_subnet.map(|cidr| Subnet {

@@ -1,4 +1,4 @@
-//! From document to plan: names, and the two revisions of a pool.
+//! Conversion of documents to the engine's specs, and of engine paths back to document paths.
 
 use super::template::{Template, inplace};
 use super::{
@@ -100,8 +100,8 @@ fn machines(template: &Template, pool: PoolSpec, machines: &MachineRequirements)
     }
 }
 
-/// The id under which a MAAS subnet is known to the engine: its range with every other character than letters and digits as a dash, such as
-/// `10-10-0-0-24`. Whoever observes MAAS names [`Subnet`](crate::Subnet) by the same function.
+/// Returns the engine's ID for a MAAS subnet: its CIDR with dashes for punctuation, such as `10-10-0-0-24`. Use it for
+/// the `id` of each observed [`Subnet`](crate::Subnet).
 #[must_use]
 pub fn subnet_id(cidr: &IpNet) -> Id {
     cidr.trunc()
@@ -111,8 +111,10 @@ pub fn subnet_id(cidr: &IpNet) -> Id {
         .collect()
 }
 
-/// The place in a document that a pointer into the engine's [`Desired`](crate::Desired) came from: `/clusters/0/workers/1/azs` is
-/// `/workers/1/machines/availability_zones`. A pointer that is none stays as it is.
+/// Converts a JSON pointer into [`Desired`](crate::Desired) to the matching pointer into the document.
+///
+/// For example, `/clusters/0/workers/1/azs` becomes `/workers/1/machines/availability_zones`. A pointer that does not
+/// refer to a cluster or gateway is returned unchanged.
 #[must_use]
 pub fn document_path(pointer: &str) -> String {
     let mut tokens = pointer.split('/').skip(1);

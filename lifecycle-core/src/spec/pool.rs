@@ -1,4 +1,4 @@
-//! The pools of a document.
+//! The control-plane and worker pools of a cluster document.
 
 use super::MachineConditions;
 use super::machine_pools::MEMORY_TO_RUN_FROM_MIB;
@@ -7,36 +7,40 @@ use super::tree::{Node, Value};
 use crate::prelude::*;
 use crate::{Code, Erase, Finding, ManagedBy, OnDrainDeadline, OnNoSpare, Pct, Strategy, Taint};
 
-/// Which MAAS machines a pool takes. A machine must satisfy all of it.
+/// Constraints for the MAAS machines of a node pool. A machine must meet all of them.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = in_mib)]
 pub struct MachineRequirements {
-    /// MAAS resource pool; the empty text lets machines of all pools through.
+    /// MAAS resource pool to allocate from. An empty string allows any resource pool.
     pub resource_pool: String,
-    /// MAAS zones; empty: any. Nodes are spread over them.
+    /// MAAS availability zones to spread the nodes across. Default: any zone.
     #[or_default]
     pub availability_zones: Vec<String>,
-    /// How the MAAS tags begin that name a finer place than a zone, such as `rack-`: the engine spreads nodes over these places, too.
+    /// Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. The engine also spreads
+    /// nodes across these domains. Palette and Cluster API ignore it.
     pub spread_by: Option<String>,
-    /// Least number of CPU cores.
+    /// Minimum number of CPU cores.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub min_cpu: u32,
-    /// Least memory in MiB.
+    /// Minimum memory, in MiB.
     pub min_memory_mib: u32,
-    /// Least size of the boot disk in GB (10⁹ bytes). Palette does not choose machines by it: use a tag or a resource pool.
+    /// Minimum size of the boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also use a
+    /// tag or a resource pool. Default: no minimum.
     #[or_default]
     pub min_disk_gb: u32,
-    /// CPU architecture. Palette does not choose machines by it: use a tag or a resource pool.
+    /// CPU architecture: `amd64` or `arm64`. Palette does not select machines by architecture, so also use a tag or a
+    /// resource pool. Default: `amd64`.
     #[or_default]
     pub arch: Arch,
-    /// MAAS tags that a machine must have, all of them. Palette before 4.9.14 asks MAAS for the last one only.
+    /// MAAS tags that a machine must have. All listed tags are required, but Palette versions before 4.9.14 send only
+    /// the last tag to MAAS. Default: none.
     #[or_default]
     pub tags: Vec<String>,
 }
 
 impl MachineRequirements {
-    /// What stands in the way of nodes that run from memory.
+    /// Checks whether the pool can use in-memory deployment with this back end.
     pub(super) fn run_from_memory(&self, by: ManagedBy, pool: &str) -> Option<Finding> {
         if by != ManagedBy::ClusterApi {
             let message = "only Cluster API has nodes that run from memory";
@@ -52,7 +56,8 @@ impl MachineRequirements {
         })
     }
 
-    /// What the nodes of a pool are made with: a virtual machine has a disk, whether the document speaks of it or not.
+    /// Returns the effective constraints for the pool's nodes. If `on_vm_hosts` is true and `min_disk_gb` is 0, the
+    /// disk size becomes [`VIRTUAL_DISK_GB`].
     #[must_use]
     pub fn of_nodes(&self, on_vm_hosts: bool) -> Self {
         let mut machines = self.clone();
@@ -62,7 +67,7 @@ impl MachineRequirements {
         machines
     }
 
-    /// Whoever writes `min_memory_mib: 8` means GiB.
+    /// Warns about a value such as `min_memory_mib: 8`, which was probably meant as GiB.
     pub(super) fn small_memory(&self, pool: &str) -> Option<Finding> {
         let mib = self.min_memory_mib;
         (1..256).contains(&mib).then(|| {
@@ -74,7 +79,8 @@ impl MachineRequirements {
     }
 }
 
-/// The engine plans with these. It spreads nodes by [`PoolSpec::spread_by`](crate::PoolSpec::spread_by).
+/// Converts the constraints, except for `spread_by`, which belongs in
+/// [`PoolSpec::spread_by`](crate::PoolSpec::spread_by).
 impl From<&MachineRequirements> for MachineConditions {
     fn from(machines: &MachineRequirements) -> Self {
         Self {
@@ -89,10 +95,11 @@ impl From<&MachineRequirements> for MachineConditions {
     }
 }
 
-/// The disk of a virtual machine, in GB, where a document says nothing of it. Palette and Cluster API's provider take the same.
+/// Default disk size of a virtual machine, in GB. Palette and the Cluster API MAAS provider use the same default.
 pub const VIRTUAL_DISK_GB: u32 = 60;
 
-/// What machines are reserved for that MAAS makes for this pool on VM hosts: no other pool takes them.
+/// Returns the reservation name that keeps other pools from allocating this pool's virtual machines, or `None` if
+/// `on_vm_hosts` is false.
 #[must_use]
 pub fn reserved_for(pool: &str, on_vm_hosts: bool) -> Option<String> {
     on_vm_hosts.then(|| format!("virtual machines of {pool}"))
@@ -109,7 +116,7 @@ pub enum Arch {
 }
 
 impl Arch {
-    /// As MAAS writes it: `amd64/generic`.
+    /// Returns the architecture in MAAS notation, such as `amd64/generic`.
     #[must_use]
     pub const fn maas_name(self) -> &'static str {
         match self {
@@ -119,135 +126,153 @@ impl Arch {
     }
 }
 
-/// The control-plane pool.
+/// The `control_plane` section of a cluster document: size, machine constraints and update settings.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_control_plane)]
 pub struct ControlPlaneDocument {
-    /// Name of the pool; its nodes are called `{name}-1`, `{name}-2`, …
+    /// Name of the control-plane pool. The engine names its nodes `{name}-1`, `{name}-2` and so on.
+    /// Default: `control-plane`.
     #[serde(default = "control_plane_name")]
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// Number of nodes: 1, 3, 5 or 7.
+    /// Number of control-plane nodes: 1, 3, 5 or 7.
     pub size: u32,
-    /// Which machines it takes.
+    /// Constraints for allocating the pool's MAAS machines.
     pub machines: MachineRequirements,
-    /// Whether the nodes run from memory: nothing is written to their disks. Through Cluster API only; needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1.
+    /// Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
+    /// 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub in_memory: bool,
-    /// Whether the nodes are virtual machines, which MAAS makes on its VM hosts: as large as `machines` says, with a disk of 60 GB if that says none.
-    /// Resource pool, zones and tags are those of the hosts.
+    /// Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
+    /// with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub on_vm_hosts: bool,
-    /// How outdated nodes are replaced: `expand_first` or, with at least 3 nodes, `contract_first`.
+    /// Strategy for replacing outdated nodes: `expand_first`, or `contract_first` (requires at least 3 nodes).
+    /// Default: `expand_first`.
     #[or_default]
     pub rolling_update: Strategy,
-    /// What Expand First does when no spare machine fits.
+    /// What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
+    /// and Cluster API always wait once the update has started. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
-    /// How long draining a node may take, in seconds.
+    /// Time allowed for draining a node, in seconds. Palette ignores it. Default: 900.
     #[serde(default = "drain_deadline")]
     pub drain_deadline_s: u32,
-    /// What happens then.
+    /// What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
+    /// PodDisruptionBudgets. Palette ignores it. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
-    /// How MAAS erases the disks of a released machine.
+    /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
+    /// Palette and Cluster API, the MAAS settings apply. Default: `none`.
     #[or_default]
     pub erase: Erase,
-    /// Labels of the nodes.
+    /// Kubernetes labels to set on the pool's nodes. Default: none.
     #[or_default]
     pub labels: BTreeMap<String, String>,
-    /// Taints of the nodes.
+    /// Kubernetes taints to set on the pool's nodes. Default: none.
     #[or_default]
     pub taints: Vec<Taint>,
-    /// Allow workers on the control plane: its nodes also run workloads.
+    /// Allow workloads to be scheduled on the control-plane nodes. Default: `false`.
     #[or_default]
     pub allow_workloads: bool,
-    /// Lets Palette run a control plane of 7 nodes.
+    /// Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. Default: `false`.
     #[or_default]
     pub allow_large_control_plane: bool,
-    /// No lost node is replaced while more than this many are lost; with 0 none ever is.
+    /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
+    /// disables replacement. Only used with Cluster API. Default: `40%`.
     // Left out where it says nothing new: documents that are stored or agreed to stay the same.
     #[serde(default = "max_unhealthy", skip_serializing_if = "is_max_unhealthy")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_unhealthy: Pct,
 }
 
-/// A worker pool.
+/// One entry of `workers` in a cluster document: a pool of identically configured worker nodes.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = of_workers)]
 pub struct WorkerPoolDocument {
-    /// Name of the pool, unique in the cluster; its nodes are called `{name}-1`, `{name}-2`, …
+    /// Name of the pool, which must be unique in the cluster. The engine names its nodes `{name}-1`, `{name}-2` and so
+    /// on.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// Number of nodes; with `min_size` and `max_size` the pool begins with it, and the autoscaler decides from then on.
+    /// Number of nodes. If `min_size` and `max_size` are set, this is only the initial size, and the cluster autoscaler
+    /// changes it afterwards.
     pub size: u32,
-    /// Least number of nodes of an autoscaled pool.
+    /// Minimum number of nodes for autoscaling. Requires `max_size`.
     pub min_size: Option<u32>,
-    /// Most nodes of an autoscaled pool; an autoscaler must run in the cluster.
+    /// Maximum number of nodes for autoscaling. Requires `min_size`, and an autoscaler that runs in the cluster.
     pub max_size: Option<u32>,
-    /// Host names of the nodes that go first when the pool gets smaller; absent: Palette chooses.
+    /// Hostnames of the nodes to remove first when the pool is scaled down. By default, the back end chooses the nodes.
     #[or_default]
     pub remove_first: Vec<String>,
-    /// Which machines it takes.
+    /// Constraints for allocating the pool's MAAS machines.
     pub machines: MachineRequirements,
-    /// Whether the nodes run from memory: nothing is written to their disks. Through Cluster API only; needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1.
+    /// Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
+    /// 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub in_memory: bool,
-    /// Whether the nodes are virtual machines, which MAAS makes on its VM hosts: as large as `machines` says, with a disk of 60 GB if that says none.
-    /// Resource pool, zones and tags are those of the hosts.
+    /// Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
+    /// with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub on_vm_hosts: bool,
-    /// How outdated nodes are replaced: `expand_first`, `contract_first` or `custom` with `max_surge` and `max_unavailable`.
+    /// Strategy for replacing outdated nodes: `expand_first`, `contract_first`, or `custom` with `max_surge` and
+    /// `max_unavailable`. Default: `expand_first`.
     #[or_default]
     pub rolling_update: Strategy,
-    /// What Expand First does when no spare machine fits.
+    /// What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
+    /// and Cluster API always wait once the update has started. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
-    /// How many nodes are replaced at a time.
+    /// Maximum number of nodes that are replaced at the same time. Palette uses only `rolling_update` for this.
+    /// Default: 1.
     #[serde(default = "one")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_parallel: u32,
-    /// Least time between two replaced nodes, in seconds.
+    /// Minimum time between two node replacements, in seconds. Default: 0.
     #[or_default]
     pub node_repave_interval_s: u32,
-    /// Leave outdated nodes as they are. With Palette they keep their versions until this is `false` again, and are replaced then.
+    /// Do not replace the pool's outdated nodes. With Palette, the nodes keep their versions until you set this back to
+    /// `false`, and are replaced then. Default: `false`.
     #[or_default]
     pub skip_update: bool,
-    /// No unhealthy node is replaced while more than this many are unhealthy; through Cluster API none ever is with 0.
+    /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
+    /// API, 0 disables replacement. Palette ignores it. Default: `40%`.
     #[serde(default = "max_unhealthy")]
     pub max_unhealthy: Pct,
-    /// How long draining a node may take, in seconds.
+    /// Time allowed for draining a node, in seconds. Palette ignores it. Default: 900.
     #[serde(default = "drain_deadline")]
     pub drain_deadline_s: u32,
-    /// What happens then.
+    /// What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
+    /// PodDisruptionBudgets. Palette ignores it. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
-    /// How MAAS erases the disks of a released machine.
+    /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
+    /// Palette and Cluster API, the MAAS settings apply. Default: `none`.
     #[or_default]
     pub erase: Erase,
-    /// Labels of the nodes.
+    /// Kubernetes labels to set on the pool's nodes. Default: none.
     #[or_default]
     pub labels: BTreeMap<String, String>,
-    /// Taints of the nodes.
+    /// Kubernetes taints to set on the pool's nodes. Default: none.
     #[or_default]
     pub taints: Vec<Taint>,
 }
 
 impl WorkerPoolDocument {
-    /// Least and most nodes, if the pool is autoscaled. Where both are its size there is nothing to choose.
+    /// Returns `(min_size, max_size)` if the pool is autoscaled. Returns `None` if either is unset, or if both equal
+    /// `size`.
     #[must_use]
     pub fn bounds(&self) -> Option<(u32, u32)> {
         let bounds = self.min_size.zip(self.max_size);
         bounds.filter(|bounds| *bounds != (self.size, self.size))
     }
 
-    /// What is wrong with the pool at this place of a document, of what the engine does not read.
+    /// Validates `min_size`, `max_size` and `remove_first`, which are not part of the engine's spec.
     pub(super) fn contradiction(&self, by: ManagedBy, index: usize) -> Option<Finding> {
         let (field, message, hint) = match (self.min_size, self.max_size) {
             _ if by == ManagedBy::Engine && !self.remove_first.is_empty() => (

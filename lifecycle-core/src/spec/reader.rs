@@ -1,4 +1,4 @@
-//! Reading a tree field by field, so that every mistake of a document is found in one go.
+//! Field-by-field document parser that reports all mistakes in one pass.
 
 use core::fmt;
 
@@ -12,17 +12,17 @@ use crate::prelude::*;
 use super::tree::{Entry, Node, Position, Value, push};
 use crate::{Code, Finding};
 
-/// Something that is said about a place of a text.
+/// A value, usually a finding, together with the line and column that it refers to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Located<T> {
-    /// Where, if the document was text.
+    /// Line and column in the source text. `None` if the document was not parsed from text.
     pub position: Option<Position>,
-    /// What.
+    /// The value that refers to this position.
     pub item: T,
 }
 
 impl fmt::Display for Located<Finding> {
-    /// `12:5: E_UNKNOWN_FIELD: message (hint)`.
+    /// Formats the finding as `12:5: E_UNKNOWN_FIELD: message (hint)`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(position) = self.position {
             write!(f, "{position}: ")?;
@@ -35,12 +35,12 @@ impl fmt::Display for Located<Finding> {
     }
 }
 
-/// A type that a document can hold. `None` means that a finding was recorded.
+/// A type that can be parsed from a document. `None` means that a finding was recorded.
 pub(crate) trait Read: Sized {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self>;
 }
 
-/// How a value is read.
+/// A function that parses one value.
 pub(crate) type ReadBy<T> = fn(&Node, &str, &mut Reader) -> Option<T>;
 
 /// Collects the findings of one document.
@@ -62,7 +62,7 @@ impl Reader {
         self.findings.push(Located { position, item });
     }
 
-    /// "`{path}` must be {expected}, found {kind}". The value itself is not repeated: a secret may have been put there by mistake.
+    /// Reports a type mismatch. The message omits the value, which may be a misplaced secret.
     pub(crate) fn wrong_type<T>(&mut self, node: &Node, path: &str, expected: &str) -> Option<T> {
         let hint = match &node.value {
             // YAML drops the zero of 1.30. A number with a point is a version here, and no secret.
@@ -92,7 +92,7 @@ impl Reader {
         None
     }
 
-    /// "`{path}` {what}".
+    /// Reports an invalid value. The message is the field name followed by `what`.
     pub(crate) fn wrong_value<T>(
         &mut self,
         node: &Node,
@@ -105,7 +105,7 @@ impl Reader {
         None
     }
 
-    /// Begins to read a group of fields.
+    /// Starts parsing a mapping.
     pub(crate) fn fields<'n, 'r>(
         &'r mut self,
         node: &'n Node,
@@ -125,7 +125,7 @@ impl Reader {
         }
     }
 
-    /// Reads one of a fixed set of words.
+    /// Parses a string that must be one of `words`.
     pub(crate) fn one_of<T: Clone>(
         &mut self,
         node: &Node,
@@ -145,7 +145,7 @@ impl Reader {
     }
 }
 
-/// The fields of one group; what was asked for is what is known.
+/// Parser for the fields of one mapping. Any field that the caller never requests is reported as unknown.
 pub(crate) struct Fields<'n, 'r> {
     pub(crate) reader: &'r mut Reader,
     node: &'n Node,
@@ -157,18 +157,18 @@ pub(crate) struct Fields<'n, 'r> {
 }
 
 impl<'n> Fields<'n, '_> {
-    /// The first entry of this name.
+    /// Returns the first entry with this name.
     fn entry(&self, name: &str) -> Option<&'n Entry> {
         let mut entries = self.entries.iter();
         entries.find(|e| super::canonical_name(&self.path, &e.key) == name)
     }
 
-    /// Whether a field is there and not empty.
+    /// Returns whether the field is present and not null.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.value(name).is_some()
     }
 
-    /// Whether a field is this word.
+    /// Returns whether the field's value is the string `word`.
     pub(crate) fn says(&self, name: &str, word: &str) -> bool {
         matches!(self.value(name), Some(Value::String(text)) if text == word)
     }
@@ -178,14 +178,14 @@ impl<'n> Fields<'n, '_> {
         Some(value).filter(|value| **value != Value::Null)
     }
 
-    /// A field that must be there after all.
+    /// Marks the field as required.
     pub(crate) fn need(&mut self, name: &'static str) {
         if !self.has(name) {
             self.missing.push(name);
         }
     }
 
-    /// Says something of the group as a whole; the message goes on after its name.
+    /// Reports a finding about the whole mapping. The message is prefixed with the mapping's name.
     pub(crate) fn report(&mut self, code: Code, message: &str, hint: &str) {
         let message = format!("{} {message}", name_of(&self.path));
         let position = self.node.position;
@@ -193,13 +193,13 @@ impl<'n> Fields<'n, '_> {
             .report(position, code, &self.path, message, hint);
     }
 
-    /// A field that must be there.
+    /// Parses a required field.
     pub(crate) fn required<T>(&mut self, name: &'static str, read: ReadBy<T>) -> Option<T> {
         self.need(name);
         self.optional(name, read)
     }
 
-    /// A field that may be absent or empty.
+    /// Parses a field that may be missing or null.
     pub(crate) fn optional<T>(&mut self, name: &'static str, read: ReadBy<T>) -> Option<T> {
         self.known.push(name);
         let entry = self.entry(name)?;
@@ -209,7 +209,7 @@ impl<'n> Fields<'n, '_> {
         read(&entry.value, &self.path_of(name), self.reader)
     }
 
-    /// A field that is refused with an explanation instead of as unknown.
+    /// Rejects a field with a specific message instead of reporting it as unknown.
     pub(crate) fn refuse(&mut self, name: &'static str, message: &str, hint: &str) {
         self.refused.push(name);
         if let Some(entry) = self.entries.iter().find(|e| e.key == name) {
@@ -220,7 +220,7 @@ impl<'n> Fields<'n, '_> {
         }
     }
 
-    /// Keys and addresses of the two services have their place in the environment.
+    /// Rejects MAAS and Palette URLs and API keys, which belong in environment variables.
     pub(crate) fn refuse_secrets(&mut self) {
         for name in [
             "maas_api_key",
@@ -243,7 +243,8 @@ impl<'n> Fields<'n, '_> {
         path
     }
 
-    /// Ends the group: whatever nobody asked for is unknown, and what was not found is missing, unless an unknown name was meant to be it.
+    /// Reports duplicate, unknown and missing fields. A missing field is not reported if an unknown field looks like a
+    /// misspelling of it.
     pub(crate) fn finish(mut self) {
         let mut seen = BTreeSet::new();
         for entry in self.entries {
@@ -334,7 +335,7 @@ impl<T: Read> Read for Vec<T> {
     }
 }
 
-/// A list whose elements are read so; each is, also behind a wrong one.
+/// Parses every element of a list with `read`, continuing after errors.
 pub(crate) fn list<T>(
     node: &Node,
     path: &str,
@@ -380,7 +381,7 @@ impl Read for BTreeMap<String, String> {
     }
 }
 
-/// How a field is called in a message: the last name of its path, with the index if it is an element.
+/// Returns a field's name for messages: the last part of its path, with the index for a list element.
 pub(crate) fn name_of(path: &str) -> String {
     let tokens: Vec<&str> = path.split('/').skip(1).collect();
     match tokens.as_slice() {
@@ -392,7 +393,7 @@ pub(crate) fn name_of(path: &str) -> String {
     }
 }
 
-/// A value that is text of a certain form.
+/// Parses a string with `FromStr`.
 pub(super) fn parsed<T: core::str::FromStr>(
     node: &Node,
     path: &str,
@@ -404,12 +405,12 @@ pub(super) fn parsed<T: core::str::FromStr>(
     value.or_else(|| reader.wrong_value(node, path, &format!("is not {what}"), hint))
 }
 
-/// A name from the document, cut to a length that is fit to print.
+/// Quotes a name from the document, truncated and without control characters.
 fn quoted(name: &str) -> String {
     format!("`{}`", shown(name))
 }
 
-/// The known name that `name` was most probably meant to be.
+/// Returns the known name that is closest to a misspelled `name`.
 pub(crate) fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     let name: Vec<char> = name.chars().take(64).collect();
     let allowed = (name.len() / 3).max(1);

@@ -1,4 +1,4 @@
-//! Whether going from one document to another replaces nodes.
+//! Comparison of two cluster documents to find which pools have their nodes replaced.
 
 use serde_json::Value;
 
@@ -11,28 +11,30 @@ use super::{ClusterDocument, VIRTUAL_DISK_GB};
 use crate::prelude::*;
 use crate::{Id, ManagedBy};
 
-/// What going from one document to another does to the nodes of a pool.
+/// Whether a document change replaces the nodes of one pool, and which fields cause it.
 #[plain(Eq)]
 pub struct Rebuild {
-    /// The pool.
+    /// Name of the pool.
     pub pool: Id,
-    /// Whether its nodes are replaced.
+    /// Whether the change replaces the pool's nodes.
     pub replaced: bool,
-    /// The fields that do it: `/ssh_keys`, `/machines/min_cpu`.
+    /// Paths of the changed fields that cause the replacement, such as `/ssh_keys` or `/machines/min_cpu`.
     pub because: Vec<String>,
 }
 
-/// Will this restart my nodes? For each pool of the second document, whether going there from the first replaces its nodes, and why.
+/// Compares two cluster documents, and reports for each pool in `after` whether its nodes are replaced and why.
 ///
-/// Pools with `skip_update` keep their nodes; with Palette as long as the machines stay the same ones. When they no longer skip updates, their nodes
-/// are replaced if they have missed any.
+/// Pools with `skip_update` keep their nodes. On Palette, this applies only to changes of the cluster profile,
+/// Kubernetes version or image. When you turn `skip_update` off, the pool is reported as replaced, because its nodes
+/// may have missed an update.
 ///
-/// Only the meaning counts: comments, line ends and the order of lists replace no node. There is one exception, with `managed_by: cluster_api`: Cluster
-/// API goes by the text of manifests. New ones replace nodes for another comment of an SSH key, too, unless they are written with a look at those in use,
-/// as `apply` does. No document can tell, so the answer is that nodes are replaced.
+/// Comments, line endings and list order do not replace nodes, except with `managed_by: cluster_api`. Cluster API
+/// compares manifests literally, so even a new SSH key comment can replace nodes. `apply` avoids that by reusing the
+/// text of the live manifests. This function cannot see those manifests, so it reports a replacement.
 ///
 /// ```
-/// use lifecycle_core::spec::{ClusterDocument, rebuilds};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::spec::{ClusterDocument, rebuilds};
 ///
 /// let document = |key: &str| -> ClusterDocument {
 ///     serde_json::from_value(serde_json::json!({
@@ -81,7 +83,7 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
     new_pools.into_iter().map(rebuild).collect()
 }
 
-/// A pool, and where it stands in its document.
+/// A pool and its JSON pointer in the document.
 struct Pool<'d> {
     name: &'d Id,
     place: String,
@@ -106,7 +108,7 @@ fn pools(document: &ClusterDocument) -> Vec<Pool<'_>> {
     core::iter::once(control_plane).chain(workers).collect()
 }
 
-/// The fields for which the nodes of a pool are replaced; those of pools begin behind their pool.
+/// Returns the changed fields that replace a pool's nodes. Paths of pool fields are relative to the pool.
 fn differing(
     before: &Value,
     old: &Pool<'_>,
@@ -161,7 +163,8 @@ fn differing(
     found
 }
 
-/// The engine replaces the machines that stand outside of the wanted zones. There may be some if a zone is gone; none means any.
+/// Returns whether a zone change can leave machines outside the allowed zones, which the engine then replaces. An empty
+/// list allows every zone.
 fn goes_from_zones(now: &Value, wanted: &Value) -> bool {
     let zones = |value: &Value| value.as_array().cloned().unwrap_or_default();
     let (now, wanted) = (zones(now), zones(wanted));
@@ -169,7 +172,7 @@ fn goes_from_zones(now: &Value, wanted: &Value) -> bool {
     !wanted.is_empty() && (now.is_empty() || now.iter().any(is_gone))
 }
 
-/// The value of a field so that two are equal if they mean the same to whoever carries the cluster out.
+/// Normalizes a field's value, so that values compare equal if the back end treats them alike.
 fn meant(field: &str, value: Value, by: ManagedBy, is_control_plane: bool) -> Value {
     let by_text = by == ManagedBy::ClusterApi;
     match (field, value) {
@@ -219,7 +222,7 @@ fn is_virtual(document: &Value, pool: &Pool<'_>) -> bool {
     said == Some(&Value::Bool(true))
 }
 
-/// The size of a pool's disks as whoever carries the cluster out has it: Palette counts those of servers in whole GiB.
+/// Returns the disk size as the back end stores it. Palette stores whole GiB for physical machines.
 fn disk(gb: &Value, is_virtual: bool, by: ManagedBy) -> Value {
     let gb = gb.as_u64().unwrap_or(0);
     Value::from(match (is_virtual, gb) {
@@ -229,14 +232,14 @@ fn disk(gb: &Value, is_virtual: bool, by: ManagedBy) -> Value {
     })
 }
 
-/// A list whose order means nothing.
+/// Sorts and deduplicates a list whose order is irrelevant.
 fn in_order(mut items: Vec<Value>) -> Value {
     items.sort_by_cached_key(Value::to_string);
     items.dedup();
     Value::Array(items)
 }
 
-/// Names a field if its values differ, or what differs in it. What is absent or empty is the same.
+/// Adds the path of a changed field, or of its changed keys. Missing and empty values are equal.
 fn differences(now: &Value, wanted: &Value, path: &str, into: &mut Vec<String>) {
     let is_nothing = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,

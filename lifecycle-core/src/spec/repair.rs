@@ -1,4 +1,4 @@
-//! What a pool allows to be done with servers of its own that do not answer any more.
+//! Repair policy for unreachable machines in a machine pool.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,34 +6,40 @@ use super::reader::{New, Read};
 use crate::prelude::*;
 use crate::{Code, Finding, Millis, Pct, ms_of};
 
-/// Of itself nobody tries the same with one server twice within this time.
+/// Minimum time before automatic repair repeats the same step on the same machine: 24 hours, in milliseconds.
 pub const TRIED_AGAIN_AFTER_MS: Millis = 86_400_000;
 
-/// What is done with a server in use that is silent, before another one takes its place: see `ready.replace_after_s`. A step comes only if those before have not
-/// helped; one without its time is left out. Kubernetes can ask for a restart or another server by a label on the node, at any time.
+/// Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
+///
+/// Steps run in order until the machine recovers, and a step without a delay is skipped. You can also request a restart
+/// or a replacement at any time by labeling the Kubernetes node.
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Repair {
-    /// Seconds of silence after which it is shut down and started.
+    /// Shut down and restart a machine after it has been unreachable for this many seconds. Default: skip this step.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub restart_after_s: Option<u32>,
-    /// Seconds of silence after which its power is cut and switched on again.
+    /// Power-cycle a machine after it has been unreachable for this many seconds. Default: skip this step.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub power_cycle_after_s: Option<u32>,
-    /// Seconds of silence after which it is tested. One that fails is not started again.
+    /// Run `tests` on a machine after it has been unreachable for this many seconds. A machine that fails is not
+    /// started again. Default: skip this step.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub test_after_s: Option<u32>,
-    /// Names or tags of MAAS's testing scripts for that. Needs an administrator's key.
+    /// Names or tags of the MAAS testing scripts to run after `test_after_s`. Requires a MAAS admin API key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub tests: Vec<String>,
-    /// If more machines of the pool are silent at once, none is touched: the network is the likelier cause. So many, or a share of them, at least one.
+    /// Suspend repairs while more than this number or percentage of the pool's machines are unreachable, because a
+    /// network failure is then more likely. The limit is never less than one machine. Default: `40%`.
     #[serde(default = "some")]
     pub max_unhealthy: Pct,
-    /// The label by which somebody asks for a restart of a node; it is removed after that. Empty: nobody can.
+    /// Node label (`key=value`) that requests a restart. The label is removed after the restart. An empty string
+    /// disables such requests. Default: `nke.nvidia.com/reboot=requested-by-nvsentinel`.
     #[serde(default = "restart_label")]
     pub restart_label: String,
-    /// The label by which somebody asks for another server in place of a node's. Empty: nobody can.
+    /// Node label (`key=value`) that requests a replacement machine. An empty string disables such requests.
+    /// Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
     #[serde(default = "replace_label")]
     pub replace_label: String,
 }
@@ -42,7 +48,7 @@ fn some() -> Pct {
     Pct::Percent(40)
 }
 
-/// Those of NVSentinel's label provider.
+/// The default labels are those of NVSentinel's label provider.
 fn restart_label() -> String {
     "nke.nvidia.com/reboot=requested-by-nvsentinel".to_owned()
 }
@@ -65,20 +71,20 @@ impl Default for Repair {
     }
 }
 
-/// What may bring a silent server back, in this order.
+/// A step to recover an unreachable machine. Steps are tried in the order listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RepairStep {
-    /// It is shut down and started.
+    /// Shut the machine down and start it again.
     Restart,
-    /// Its power is cut.
+    /// Power the machine off and on again.
     PowerCycle,
-    /// MAAS tests it.
+    /// Run MAAS hardware tests on the machine.
     Test,
 }
 
 impl Repair {
-    /// Its steps, each with the seconds of silence after which it comes.
+    /// Returns the enabled steps, each with its delay in seconds.
     fn steps(&self) -> impl Iterator<Item = (RepairStep, u32)> {
         let steps = [
             (RepairStep::Restart, self.restart_after_s),
@@ -90,18 +96,23 @@ impl Repair {
             .filter_map(|(step, after_s)| Some((step, after_s?)))
     }
 
-    /// Seconds of silence before anything is done.
+    /// Returns how many seconds a machine must be unreachable before the first repair step, or `None` if no step is
+    /// enabled.
     #[must_use]
     pub fn first_s(&self) -> Option<u32> {
         self.steps().map(|(_, after_s)| after_s).min()
     }
 
-    /// What is to be done next with a server that is silent since then, and when. `tried` says when each step was taken last.
+    /// Returns the next repair step for a machine that has been unreachable since `since_ms`, and the time at which it
+    /// is due.
+    ///
+    /// `tried` holds the time at which each step last ran. Returns `None` if no step is left.
     ///
     /// ```
+    /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
     /// use std::collections::BTreeMap;
     ///
-    /// use lifecycle_core::spec::{Repair, RepairStep};
+    /// use palette_maas::lifecycle::spec::{Repair, RepairStep};
     ///
     /// let allowed = Repair::new().restart_after_s(600).power_cycle_after_s(1800);
     /// assert_eq!(allowed.next(0, &BTreeMap::new(), 60_000), Some((RepairStep::Restart, 600_000)));
@@ -123,7 +134,7 @@ impl Repair {
         Some((step, since_ms.saturating_add(ms_of(after_s))))
     }
 
-    /// What cannot be had, or not together: the field, why, and what to do.
+    /// Returns the first invalid value or conflicting combination of fields.
     pub(super) fn contradiction(&self, replace_after_s: Option<u32>) -> Option<Finding> {
         let mut before: Option<(&str, u32)> = None;
         let steps = [
@@ -169,7 +180,7 @@ impl Repair {
     }
 }
 
-/// The key and the value of a label.
+/// Splits a `key=value` label into its key and value. Returns `None` if either is missing.
 #[must_use]
 pub fn label_of(text: &str) -> Option<(&str, &str)> {
     text.split_once('=')

@@ -1,4 +1,4 @@
-//! Points in time that recur.
+//! Cron schedules.
 
 use core::fmt;
 use core::str::FromStr;
@@ -10,14 +10,15 @@ use super::tree::Node;
 use crate::ValueError;
 use crate::prelude::*;
 
-/// A recurring point in time as a cron expression of five fields: minute, hour, day of the month, month, day of the week.
+/// A cron expression with five fields: minute, hour, day of the month, month and day of the week.
 ///
-/// Numbers, `*`, lists (`1,15`), ranges (`1-5`), steps (`*/15`) and English names of months and days are read, as Palette does.
+/// Like Palette, it accepts numbers, `*`, lists (`1,15`), ranges (`1-5`), steps (`*/15`) and English month and day
+/// names (`jan`, `mon`).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Schedule(String);
 
-/// Least and greatest value of each field, and the names of its values.
+/// Minimum value, maximum value and value names of each cron field.
 const FIELDS: [(u32, u32, &[&str]); 5] = [
     (0, 59, &[]),
     (0, 23, &[]),
@@ -33,7 +34,7 @@ const FIELDS: [(u32, u32, &[&str]); 5] = [
 ];
 
 impl Schedule {
-    /// The expression as it was written.
+    /// Returns the cron expression as a string.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0

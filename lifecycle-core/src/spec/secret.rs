@@ -1,17 +1,17 @@
-//! Where a secret is read from: a document never holds one.
+//! References to secrets, which documents never contain directly.
 
 use super::reader::{Read, Reader};
 use super::tree::{Node, Value};
 use crate::prelude::*;
 
-/// Where a secret is read from when it is needed: `{env: MAAS_API_KEY}`, `{file: /run/secrets/maas}` or `prompt`.
+/// Where to read a secret from: `{env: MAAS_API_KEY}`, `{file: /run/secrets/maas}` or `prompt`.
 #[plain(Eq)]
 pub enum SecretSource {
-    /// An environment variable, by its name.
+    /// Read the secret from the environment variable with this name.
     Env(String),
-    /// A file, by its path; white space around its text does not count.
+    /// Read the secret from the file at this path, ignoring leading and trailing whitespace.
     File(String),
-    /// Whoever carries the document out is asked for it.
+    /// Prompt for the secret when the document is applied.
     Prompt,
 }
 

@@ -1,4 +1,5 @@
-//! Revisions of what nodes are made from. They are stored on machines, so they never change for a document that stays the same.
+//! Revision hashes of node configurations. They are stored on machines, so an unchanged document must keep its
+//! revisions in every release.
 
 use serde::Serialize;
 use serde_json::Value;
@@ -9,7 +10,7 @@ use super::{ClusterDocument, ClusterProfile, GatewayDocument, MachineRequirement
 use crate::prelude::*;
 use crate::{ManagedBy, Rev, Taint, Version, canonical_json};
 
-/// What a node is made from. Tests hold it against the table of fields, which says so for each of them.
+/// The settings whose change replaces a node. Tests check them against the field table.
 #[derive(Serialize)]
 pub(super) struct Template {
     image: Option<String>,
@@ -24,7 +25,8 @@ pub(super) struct Template {
     others: BTreeMap<&'static str, Value>,
 }
 
-/// The fields that every revision names. All others that nodes are made from are found in the table, and named once they are set.
+/// Fields that every revision includes. Other node-replacing fields come from the field table, and are included only
+/// when set.
 const ALWAYS_NAMED: [&str; 5] = [
     "/image",
     "/kubernetes_version",
@@ -91,7 +93,7 @@ impl Template {
     }
 }
 
-/// Packs go by their names; variables do already.
+/// Normalizes a cluster profile: pack values are made canonical, and packs are sorted by name.
 fn profile(profile: &ClusterProfile) -> ClusterProfile {
     let mut profile = profile.clone();
     for pack in &mut profile.packs {
@@ -101,7 +103,8 @@ fn profile(profile: &ClusterProfile) -> ClusterProfile {
     profile
 }
 
-/// The engine itself sees which node stands outside of the zones; Palette replaces the whole pool when they change.
+/// Normalizes machine constraints. Zones are omitted for the engine, which checks each node's zone itself. Palette
+/// replaces the whole pool when its zones change.
 fn requirements(by: ManagedBy, machines: &MachineRequirements) -> MachineRequirements {
     let mut machines = machines.clone();
     machines.spread_by = None;
@@ -115,7 +118,7 @@ fn requirements(by: ManagedBy, machines: &MachineRequirements) -> MachineRequire
     machines
 }
 
-/// What is applied to a running node.
+/// The settings that can be applied to a running node.
 #[derive(Serialize)]
 struct InPlace<'a> {
     labels: &'a BTreeMap<String, String>,
@@ -137,7 +140,8 @@ pub(super) fn inplace(
     })
 }
 
-/// A name for a value: the same on every machine and in every release (64-bit FNV-1a of its canonical JSON).
+/// Returns a hash of the value that is stable across platforms and releases: the 64-bit FNV-1a of its canonical JSON,
+/// in hexadecimal.
 pub fn revision(value: &impl Serialize) -> Rev {
     let text = canonical_json(value).unwrap_or_default();
     let hash = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {

@@ -1,18 +1,18 @@
-//! A document as it was written: values with their place in the text.
+//! Syntax tree of a document: values with their line and column.
 //!
-//! The engine reads no document's text. Whoever does (the driver, a test, a binding that was handed plain data) builds this tree; the reader then
-//! goes through it field by field and can say for every mistake where it stands.
+//! The engine does not parse document text. The driver or a language binding builds this tree, and methods such as
+//! [`ClusterDocument::read`](super::ClusterDocument::read) use its positions to locate each mistake.
 
 use core::fmt;
 
 use crate::prelude::*;
 
-/// A place in a text: line and column, both counted from 1, columns in characters.
+/// A line and column in a source text.
 #[plain(Copy, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
-    /// Line, from 1.
+    /// Line number, starting at 1.
     pub line: u32,
-    /// Column in characters, from 1.
+    /// Column number in characters, starting at 1.
     pub column: u32,
 }
 
@@ -22,47 +22,48 @@ impl fmt::Display for Position {
     }
 }
 
-/// A value and where it stands; the position is absent for data that never was text.
+/// A value in a document, with its position in the source text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Where the value begins.
+    /// Position at which the value starts. `None` if the value was not parsed from text.
     pub position: Option<Position>,
-    /// The value itself.
+    /// The parsed value.
     pub value: Value,
 }
 
-/// What a document can hold.
+/// A YAML or JSON value in a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
-    /// Nothing, as in `tags:` without a value.
+    /// A null value, such as `tags:` with nothing after the colon.
     Null,
     /// `true` or `false`.
     Bool(bool),
-    /// A whole number.
+    /// An integer.
     Integer(i64),
-    /// Another number, as it was written: not whole, or too large. No document field takes one.
+    /// The source text of a number that is fractional or too large for an integer. No document field accepts such a
+    /// number.
     Number(String),
-    /// Text.
+    /// A string.
     String(String),
-    /// A list.
+    /// A list of values.
     List(Vec<Node>),
-    /// Names and values, in the order of the text.
+    /// A mapping, with its entries in source order.
     Map(Vec<Entry>),
 }
 
-/// One `name: value` of a [`Value::Map`].
+/// One `key: value` entry of a [`Value::Map`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The name.
+    /// The entry's key.
     pub key: String,
-    /// Where the name begins.
+    /// Position at which the key starts, if known.
     pub key_position: Option<Position>,
-    /// The value.
+    /// The entry's value.
     pub value: Node,
 }
 
 impl Value {
-    /// What a reader would call this kind of value: `text`, `a list`, …
+    /// Returns the name of the value's type for error messages, such as `text` or `a list`.
     #[must_use]
     pub fn kind(&self) -> &'static str {
         match self {
@@ -82,7 +83,7 @@ impl Value {
 }
 
 impl Node {
-    /// A node without a position.
+    /// Creates a node that has no source position.
     #[must_use]
     pub fn new(value: Value) -> Self {
         Self {
@@ -91,7 +92,7 @@ impl Node {
         }
     }
 
-    /// The same data without positions, for callers that hold values instead of text.
+    /// Builds a tree from a JSON value. The nodes have no source positions.
     #[must_use]
     pub fn from_json(json: &serde_json::Value) -> Self {
         use serde_json::Value as Json;
@@ -116,7 +117,7 @@ impl Node {
         })
     }
 
-    /// The data without the positions, for instance to check it against the JSON Schema.
+    /// Converts the tree to a JSON value, for example to validate it against a JSON Schema.
     #[must_use]
     pub fn to_json(&self) -> serde_json::Value {
         use serde_json::Value as Json;
@@ -139,12 +140,12 @@ impl Node {
     }
 }
 
-/// Where each value of a document stands, by JSON pointer (`/control_plane/size`).
+/// Index of the source positions in a document, keyed by JSON pointer (such as `/control_plane/size`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Positions(BTreeMap<String, Position>);
 
 impl Positions {
-    /// Collects the positions of a whole tree. A single value is found where it stands, a list or a group where its name stands.
+    /// Indexes every value in the tree. A scalar is located at its value, and a list or mapping at its key.
     #[must_use]
     pub fn of(root: &Node) -> Self {
         let mut positions = Self::default();
@@ -181,7 +182,8 @@ impl Positions {
         }
     }
 
-    /// The position of `pointer`, or of the nearest value around it that the document does have.
+    /// Returns the position of the value at `pointer`. If the document omits that value, returns the position of its
+    /// nearest parent.
     #[must_use]
     pub fn locate(&self, pointer: &str) -> Option<Position> {
         let mut pointer = pointer;

@@ -1,4 +1,4 @@
-//! Labels and taints, as Kubernetes demands them.
+//! Validation of labels and taints against the Kubernetes syntax rules.
 
 use json_reading::place;
 

@@ -1,4 +1,4 @@
-//! What is wrong with a desired state in itself, before anything is observed.
+//! Validation of the desired state, without any observation.
 
 mod label;
 mod pool;
@@ -6,7 +6,7 @@ mod version;
 
 pub(crate) use version::skew;
 
-/// Where a finding points, spelled out only if there is one.
+/// The JSON pointer of a finding. It is only formatted if there is a finding.
 type Path<'a> = core::fmt::Arguments<'a>;
 
 use crate::model::{Findings, shown};
@@ -17,13 +17,15 @@ use crate::{
     is_id,
 };
 
-/// Everything that is wrong or doubtful about `desired`, in its order: limits, names, sizes, strategies, labels, taints, versions, ranges.
+/// Validates a desired state, and returns all errors and warnings.
 ///
-/// Each finding points into `desired` (RFC 6901). What depends on an observation (free machines, zones, subnets, gateways that
-/// only Palette knows, states) is [`admit`](crate::admit)'s business. The limits and the rolling limits are those of the default [`Policy`].
+/// Checks limits, names, sizes, strategies, labels, taints, versions and IP address ranges, using the default
+/// [`Policy`]. The path of each finding is a JSON pointer (RFC 6901) into `desired`. Checks that need the observed
+/// state, such as free machines, zones, subnets and gateways, are done by [`admit`](crate::admit).
 ///
 /// ```
-/// use lifecycle_core::{ClusterSpec, Code, Desired, PoolSpec, validate};
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{ClusterSpec, Code, Desired, PoolSpec, validate};
 ///
 /// let cluster = ClusterSpec::new("prod").control_plane(PoolSpec::control_plane("cp", 4));
 /// let findings = validate(&Desired { clusters: vec![cluster], ..Desired::default() });
@@ -37,7 +39,7 @@ pub fn validate(desired: &Desired) -> Vec<Finding> {
     validate_under(desired, &Policy::default())
 }
 
-/// [`validate`] under the policy of a world.
+/// Like [`validate`], but with the given policy.
 pub(crate) fn validate_under(desired: &Desired, policy: &Policy) -> Vec<Finding> {
     let mut findings = Vec::new();
     findings.extend(unknown_version(desired));
@@ -57,7 +59,7 @@ pub(crate) fn validate_under(desired: &Desired, policy: &Policy) -> Vec<Finding>
     findings
 }
 
-/// A desired state of another `schema_version` than this release plans with.
+/// Reports a `schema_version` that this release does not support.
 pub(crate) fn unknown_version(desired: &Desired) -> Option<Finding> {
     let version = desired.schema_version;
     (version != 1).then(|| {
@@ -73,7 +75,7 @@ pub(crate) fn unknown_version(desired: &Desired) -> Option<Finding> {
     })
 }
 
-/// More of something than the policy allows.
+/// Reports a count that exceeds a policy limit.
 pub(crate) fn over_limit(what: &str, had: u64, most: u32, path: &str) -> Option<Finding> {
     (had > u64::from(most)).then(|| {
         let message = format!("{had} {what} are more than the limit of {most}");
@@ -131,7 +133,7 @@ fn gateway(id: &str, spec: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding
     pool::any(spec, path, findings);
 }
 
-/// The first error of one cluster or gateway (which the engine plans as a cluster of one pool).
+/// Returns the first error of one cluster, or of a gateway in cluster form.
 pub(crate) fn first_error(spec: &ClusterSpec, is_pcg: bool) -> Option<Finding> {
     let mut findings = Vec::new();
     match &spec.control_plane {
@@ -151,7 +153,7 @@ pub(crate) fn first_error(spec: &ClusterSpec, is_pcg: bool) -> Option<Finding> {
     Some(error)
 }
 
-/// A gateway of another size than 1 or 3.
+/// Returns the error for a gateway size other than 1 or 3.
 pub(crate) fn gateway_size(size: u32, path: impl Into<String>) -> Finding {
     let message = format!("gateway size {size} is not allowed: use 1 or 3");
     let hint = "1 node, or 3 to stand the loss of one";

@@ -1,11 +1,11 @@
-//! Pools: size, strategy, and what belongs to one role only.
+//! Validation of a pool's size, strategy and role-specific fields.
 
 use super::{Path, label};
 use crate::model::{Findings, counted, max_unhealthy};
 use crate::prelude::*;
 use crate::{Code, Finding, Pct, PoolSpec, Strategy};
 
-/// Sizes with a majority to lose: 1, 3, 5, 7; 7 only where it is asked for if Palette carries the cluster out (`cautious`).
+/// Checks that a control plane has 1, 3, 5 or 7 nodes. `cautious` also rejects 7, which Palette needs an opt-in for.
 pub(super) fn control_plane_size(
     pool: &PoolSpec,
     cautious: bool,
@@ -38,7 +38,7 @@ pub(super) fn control_plane_size(
     findings.add(code, path, message, hint, args);
 }
 
-/// Control planes and gateways.
+/// Validates the settings of a control-plane or gateway pool.
 pub(super) fn control_plane(
     cluster: &str,
     pool: &PoolSpec,
@@ -82,7 +82,7 @@ pub(super) fn control_plane(
     }
 }
 
-/// Worker pools.
+/// Validates the settings of a worker pool.
 pub(super) fn worker(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
     let mut invalid = |field: &str, message: &str, hint: &str| {
         let path = format!("{path}/{field}");
@@ -159,7 +159,7 @@ fn percentage(value: Pct, path: Path<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
-/// What holds for every pool.
+/// Validates the zones, tags, labels and taints of any pool.
 pub(super) fn any(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
     for (field, values) in [("azs", &pool.azs), ("tags", &pool.tags)] {
         let mut seen = BTreeSet::new();

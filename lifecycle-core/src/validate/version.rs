@@ -1,10 +1,10 @@
-//! Kubernetes versions of control plane and workers.
+//! Kubernetes version skew between the control plane and the workers.
 
 use super::Path;
 use crate::prelude::*;
 use crate::{Code, Finding, PoolSpec, Version};
 
-/// Whether a worker of this version may run under a control plane of that one: no newer, and at most 3 minor versions behind.
+/// Returns whether the worker version is allowed: not newer than the control plane, and at most 3 minor versions older.
 pub(crate) fn skew(control_plane: Version, worker: Version) -> bool {
     worker.major == control_plane.major
         && worker.minor <= control_plane.minor

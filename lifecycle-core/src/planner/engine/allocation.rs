@@ -1,4 +1,4 @@
-//! 3.5.5 Arbitration: all demands of all pools, clusters and gateways over the shared free machines, addresses and deploy slots.
+//! Rule 3.5.5: shares free machines, addresses and deployment slots among the demands of all pools.
 use crate::fleet::{Cluster, Fleet, States, gateway};
 use crate::planner::allocator::Allocator;
 use crate::planner::demand::{Short, class};
@@ -10,7 +10,8 @@ use crate::planner::{Context, Demand, Draft, Rule};
 use crate::prelude::*;
 use crate::{Action, Args, ConditionCode, RecordField, State, UnblockKind, Verb, cluster_pool_key};
 
-/// Turns demands into Allocate actions; what cannot be served is reclaimed for, falls back, or is explained.
+/// Turns demands into `Allocate` actions. For an unserved demand, it reclaims a machine, falls back to Contract First
+/// or explains the shortage.
 pub(crate) fn run(fleet: &Fleet<'_>, states: &States, stopped: &BTreeSet<usize>, out: &mut Draft) {
     let mut demands = core::mem::take(&mut out.demands);
     demands.sort_by_key(|d| {
@@ -80,7 +81,8 @@ pub(crate) fn run(fleet: &Fleet<'_>, states: &States, stopped: &BTreeSet<usize>,
     }
 }
 
-/// Worker pools that this decision creates or drains a node of: part of their surge was served, or one goes already, so none falls back.
+/// Returns the pools in which this decision already allocates or drains a node. They do not fall back to Contract
+/// First.
 fn moved(unserved: &[(Demand, Short)], out: &Draft) -> BTreeSet<String> {
     if !unserved
         .iter()
@@ -93,7 +95,7 @@ fn moved(unserved: &[(Demand, Short)], out: &Draft) -> BTreeSet<String> {
     out.actions.iter().filter(moves).filter_map(key).collect()
 }
 
-/// Step (5): fallback for a surge that was not served.
+/// Tries Contract First for a surge demand that was not served.
 fn fall_back(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     match at.rule {
         Rule::ReplaceOutdatedControlPlaneNodes => control_plane::fallback(at, out),
@@ -102,7 +104,7 @@ fn fall_back(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     }
 }
 
-/// Start (Pending → Provisioning): in the order of request, each as a whole or not at all.
+/// Starts Pending clusters in request order. A cluster starts only if all of its machines can be reserved.
 fn start<'f, 'a>(
     fleet: &'f Fleet<'a>,
     states: &States,
@@ -178,7 +180,7 @@ fn start<'f, 'a>(
     demands
 }
 
-/// The cluster's gateway makes it wait.
+/// Explains that a cluster is queued behind its gateway.
 fn say_queued(
     fleet: &Fleet<'_>,
     states: &States,

@@ -1,4 +1,4 @@
-//! 3.5.3 Control-plane plan: the first rule that hits ends it. One operation at a time, etcd's majority first.
+//! Control-plane rules CP-2 to CP-13. The first rule that applies ends the pass, so only one operation runs at a time.
 use crate::prelude::*;
 use crate::{Args, ConditionCode, Etcd, EtcdMember, Machine, Strategy, UnblockKind};
 
@@ -10,7 +10,7 @@ use crate::fleet::{Fleet, NodeView, Phase};
 use crate::planner::demand::class;
 use crate::planner::{Context, Draft, Reason, Rule, actions, suspension};
 
-/// What a rule says about the rules after it.
+/// Whether to evaluate the next rule.
 #[derive(PartialEq, Eq)]
 enum Flow {
     Stop,
@@ -18,13 +18,13 @@ enum Flow {
 }
 use Flow::{Next, Stop};
 
-/// How long etcd is given before a drain under an unknown view is cancelled, and a ghost is believed to be one.
+/// Time to wait before cancelling a drain while etcd is unknown, or before removing a failed member that has no node.
 const PATIENCE_MS: i64 = 300_000;
 
-/// What a rule does, and whether the next one is asked.
+/// The function that implements a rule.
 type Plan = fn(&Context<'_, '_>, &mut Draft) -> Flow;
 
-/// The rules in their order.
+/// The rules, in evaluation order.
 const RULES: [(Rule, Plan); 13] = [
     (Rule::FoundControlPlane, found),
     (Rule::WaitForEtcd, wait_for_etcd),
@@ -44,7 +44,7 @@ const RULES: [(Rule, Plan); 13] = [
     (Rule::RemoveSurplusControlPlaneNode, remove_surplus_node),
 ];
 
-/// CP-2 … CP-13.
+/// Applies rules CP-2 to CP-13 to one cluster.
 pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
     if fleet.clusters[cluster_at].cp().is_some() {
         let at = Context::new(fleet, cluster_at, 0);
@@ -58,7 +58,7 @@ impl<'r, 'a> Context<'r, 'a> {
         self.cluster.etcd.safe_remove(node, &self.pool.nodes)
     }
 
-    /// Commit step allowed: safe_remove, and no learner.
+    /// Returns whether the node may be removed now: quorum is safe, and etcd has no learner.
     fn may_commit(&self, node: &NodeView<'_>) -> bool {
         self.safe_remove(node) && self.cluster.etcd.no_learner()
     }
@@ -91,7 +91,7 @@ impl<'r, 'a> Context<'r, 'a> {
         out.blocked(about, text, facts, todo);
     }
 
-    /// The node that goes first of those that may; a rollout looks at where they stand, too.
+    /// Picks the next eligible node to remove. A rolling update also considers failure domains.
     fn next_to_go(
         &self,
         may_go: &dyn Fn(&NodeView<'a>) -> bool,
@@ -106,7 +106,7 @@ impl<'r, 'a> Context<'r, 'a> {
         victims.first().copied()
     }
 
-    /// Voluntary drains need safe_remove and every other member healthy.
+    /// Starts a planned drain if the removal keeps quorum and all other etcd members are healthy.
     fn voluntary_drain(
         &self,
         why: Reason,
@@ -145,7 +145,7 @@ impl<'r, 'a> Context<'r, 'a> {
         }
     }
 
-    /// Contract step: drain a victim whose replacement can be had now.
+    /// Performs a Contract First step: drains an outdated node whose replacement can be created now.
     fn contract(&self, out: &mut Draft) {
         let Some(node) = self.next_to_go(&|node| node.outdated, out) else {
             return;
@@ -157,7 +157,7 @@ impl<'r, 'a> Context<'r, 'a> {
         }
     }
 
-    /// Creates a node, or waits until the pool holds fewer machines.
+    /// Requests a machine for a new node, or waits if the pool is at its machine limit.
     fn grow(&self, out: &mut Draft) {
         if self.pool.held >= self.pool.ceiling() {
             self.wait_for_return(out);
@@ -183,7 +183,7 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 }
 
-/// CP-2: the first node founds the control plane.
+/// CP-2: creates the first node, which initializes the control plane.
 fn found(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     if at.cluster.etcd.view != View::Uninitialised {
         return Next;
@@ -195,7 +195,7 @@ fn found(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-3: nothing is created, drained or committed while etcd is not known; a drain is kept for five minutes.
+/// CP-3: blocks all changes while the state of etcd is unknown. A running drain is cancelled after five minutes.
 fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     if at.cluster.etcd.view != View::Unknown {
         return Next;
@@ -234,7 +234,7 @@ fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-4: without a majority only an operator can help.
+/// CP-4: cancels drains and waits for an operator if etcd has lost quorum.
 fn wait_for_majority(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     if at.cluster.etcd.view != View::Lost {
         return Next;
@@ -251,7 +251,7 @@ fn wait_for_majority(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-5: a failed create that got into etcd leaves it first.
+/// CP-5: removes a failed new node from etcd before its machine is released.
 fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     let failed = |node: &&NodeView<'_>| node.phase == Phase::Discarded;
     let mut failed = at.pool.nodes.iter().filter(failed);
@@ -277,7 +277,7 @@ fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-6: members that belong to no node.
+/// CP-6: removes etcd members that have no node.
 fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     let etcd = &at.cluster.etcd;
     if !etcd.is_stacked() {
@@ -344,7 +344,7 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     flow
 }
 
-/// The machine that still runs for a node of this name.
+/// Returns the machine that is still allocated to the node with this name.
 fn machine_of<'a>(at: &Context<'_, 'a>, node: Option<&str>) -> Option<&'a str> {
     let node = node?;
     let runs_for_it = |m: &&&Machine| {
@@ -355,12 +355,12 @@ fn machine_of<'a>(at: &Context<'_, 'a>, node: Option<&str>) -> Option<&'a str> {
     Some(&machine.system_id)
 }
 
-/// CP-7: a drain is re-checked each time, and the commit again.
+/// CP-7: re-checks each drain, and removes a drained node if that is still safe.
 fn check_drains_again(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     recheck(at, true, out)
 }
 
-/// `is_free`: nothing else changes etcd's members in this decision.
+/// Implements CP-7. `is_free` is true if no other action changes etcd membership in this decision.
 fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft) -> Flow {
     let at = &at.by(Rule::CheckDrainsAgain);
     let (mut flow, mut committed) = (Next, !is_free);
@@ -396,7 +396,7 @@ fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft) -> Flow {
     flow
 }
 
-/// CP-8: one operation at a time.
+/// CP-8: waits for a new node to finish before another operation starts.
 fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     if at.cluster.spec.paused {
         return Stop;
@@ -411,7 +411,7 @@ fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-9: an unhealthy node goes if etcd can spare it.
+/// CP-9: drains an unhealthy node if etcd keeps quorum without it.
 fn drain_unhealthy_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     if !at.fleet.seen.policy.remediation {
         return Next;
@@ -436,7 +436,7 @@ fn drain_unhealthy_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Next
 }
 
-/// CP-10: below size.
+/// CP-10: creates a node if the pool is below its size.
 fn create_missing_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     if at.pool.live >= at.pool.size {
         return Next;
@@ -445,7 +445,8 @@ fn create_missing_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-11: nothing voluntary while a node is not well, after a cancelled drain, or when suspended.
+/// CP-11: postpones planned removals while a node is unhealthy, after a cancelled drain, or while the rollout is
+/// suspended.
 fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     let pool = at.pool;
     let is_awaited = |node: &NodeView<'_>| node.is_called_for && !node.is_absent();
@@ -474,7 +475,7 @@ fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Next
 }
 
-/// M-1: what a maintenance calls for is emptied, one node at a time.
+/// M-1: drains nodes for a requested maintenance, one at a time.
 fn empty_for_maintenance(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     let called_for = |node: &NodeView<'_>| node.is_called_for;
     if at.pool.first_victim(called_for).is_none() {
@@ -484,7 +485,7 @@ fn empty_for_maintenance(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-12: replace what is outdated.
+/// CP-12: replaces outdated nodes.
 fn replace_outdated_nodes(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     let (live, size) = (at.pool.live, at.pool.size);
     if at.pool.outdated == 0 {
@@ -513,7 +514,7 @@ fn replace_outdated_nodes(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// CP-13: above size.
+/// CP-13: removes a node if the pool is above its size.
 fn remove_surplus_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     if at.pool.live <= at.pool.size {
         return Next;
@@ -522,7 +523,7 @@ fn remove_surplus_node(at: &Context<'_, '_>, out: &mut Draft) -> Flow {
     Stop
 }
 
-/// Step (5): CP-12's surge was not served and the pool may fall back: contract, this once.
+/// Falls back to one Contract First step if CP-12 got no spare machine and the pool allows it.
 pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     let pool = at.pool;
     let returning = pool.nodes.iter().any(|node| node.phase == Phase::Returning);

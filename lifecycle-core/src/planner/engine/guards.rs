@@ -1,4 +1,5 @@
-//! 3.5.2 Guards: an observation that is too old or lacks too much, a mass failure, an invalid specification.
+//! Cluster-wide safety checks (rules 3.1 and 3.5.2a to 3.5.2c): invalid specs, stale or incomplete observations, and
+//! mass failures.
 use crate::prelude::*;
 use crate::{
     ConditionCode, Diagnostic, DiagnosticCode, Finding, MassFailure, UnblockKind, ms_of, seconds_up,
@@ -11,12 +12,12 @@ use crate::fleet::{Cluster, Fleet};
 use crate::planner::permit::Permit;
 use crate::planner::{Context, Draft, Reason, Rule, actions};
 
-/// (a) Stale: too old an observation; drains are taken back, and nothing else is done.
+/// Rule 3.5.2a: returns whether the observation is too old. If so, the only allowed action is `CancelDrain`.
 pub(crate) fn is_stale(fleet: &Fleet<'_>) -> bool {
     fleet.seen.age_ms() > ms_of(fleet.seen.policy.observation_max_age_s)
 }
 
-/// An observation dated in the future counts as now and is reported.
+/// Reports an observation that is dated in the future. It is treated as current.
 pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft) {
     let by = fleet.seen.observed.as_of_ms.saturating_sub(fleet.seen.now);
     if by > 0 {
@@ -35,7 +36,7 @@ pub(crate) fn say_stale(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draf
     out.poll();
 }
 
-/// What the rules may do to a cluster that is neither going nor unseen.
+/// Returns the actions that are allowed for a cluster that is fully observed and not terminating.
 pub(crate) fn permit(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_breaker_open: bool) -> Permit {
     if is_stale(fleet) {
         Permit::CancelledDrains
@@ -48,7 +49,7 @@ pub(crate) fn permit(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_breaker_open: 
     }
 }
 
-/// (c) What is not seen well enough is said, and nothing is planned by it.
+/// Rule 3.5.2c: explains which sources are too incomplete to act on.
 pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     let at = fleet.seen.next_poll_ms();
     let about = (cluster.id, Rule::DoubtIncompleteObservation);
@@ -67,7 +68,7 @@ pub(crate) fn say_doubts(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Dra
     out.poll();
 }
 
-/// (b) Mass failure, as seen now: (joined nodes in service, of these not ready, a whole zone down).
+/// Rule 3.5.2b: returns the number of in-service nodes, how many are not Ready, and whether a whole zone is down.
 fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
     // Nodes whose machines a rollout gives back are not ready either, and must not stop that rollout.
     let joined = || {
@@ -89,7 +90,7 @@ fn mass(cluster: &Cluster<'_>) -> (u32, u32, bool) {
     (n, u, zones.any(|(all, down)| *all >= 3 && all == down))
 }
 
-/// Carries the circuit breaker on in memory; true while it holds.
+/// Updates the circuit breaker in memory, and returns whether it is open.
 pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) -> bool {
     let (n, u, zone_down) = mass(cluster);
     let failing = (u >= 3 && u.saturating_mul(3) > n) || zone_down;
@@ -126,7 +127,7 @@ pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut D
     true
 }
 
-/// The open circuit breaker stops what takes away, drains that have begun too; what adds harms nobody.
+/// Cancels drains and explains the open circuit breaker. Creating nodes is still allowed.
 pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     let (n, u, _) = mass(cluster);
     let rule = Rule::OpenCircuitBreaker;
@@ -138,7 +139,7 @@ pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, ou
     out.poll();
 }
 
-/// The engine's drains are taken back, unless a rule has done so for a reason of its own.
+/// Cancels the engine's drains, except those that a rule has already cancelled.
 fn cancel_drains(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
@@ -156,7 +157,7 @@ fn cancel_drains(
     }
 }
 
-/// An invalid specification is not planned by: only what harms nobody is done.
+/// Cancels drains and explains that the cluster's spec is invalid.
 pub(crate) fn stop_for_invalid(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,

@@ -1,12 +1,12 @@
-//! The engine's rules, in the order in which they are tried.
+//! The engine's own rules, in evaluation order.
 //!
 //! | Rules | File |
 //! |---|---|
-//! | 3.5.2a-c: what an observation does not prove, and mass failures | `guards` |
-//! | CP-2 … CP-13 | `control_plane` |
-//! | W-a … W-g | `workers` |
-//! | 3.5.5: who gets a machine, and who gives one back for it | `allocation`, `reclaim` |
-//! | 3.11: what no rule has spoken of | `unexplained` |
+//! | 3.5.2a to 3.5.2c: stale or incomplete observations, and mass failures | `guards` |
+//! | CP-2 to CP-13 | `control_plane` |
+//! | W-a to W-g | `workers` |
+//! | 3.5.5: allocating and reclaiming machines | `allocation`, `reclaim` |
+//! | Explanations for waits that no rule has explained | `unexplained` |
 pub(crate) mod allocation;
 pub(crate) mod control_plane;
 pub(crate) mod guards;

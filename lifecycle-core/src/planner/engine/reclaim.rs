@@ -1,4 +1,5 @@
-//! 3.5.5 Reclaim: a more important demand takes back what a less important one holds. Gates block creation and disruption, never giving back.
+//! Rule 3.5.5: reclaims machines from lower-priority pools for higher-priority demands. A pool that may not update can
+//! still lose a machine.
 use crate::prelude::*;
 use crate::{Machine, Millis, ms_of};
 
@@ -8,34 +9,34 @@ use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::class;
 use crate::planner::{Context, Demand, Draft, Reason, Rule, actions, creation, suspension};
 
-/// A node that may be taken back.
+/// A node whose machine may be reclaimed.
 #[derive(Clone, Copy)]
 struct Candidate<'f, 'a> {
     at: Context<'f, 'a>,
     node: &'f NodeView<'a>,
     class: u8,
     joined: bool,
-    /// Its pool may surge and drain itself.
+    /// Whether the node's pool may currently run its own rolling update.
     open: bool,
 }
 
-/// What can be taken back in this decision, looked through once.
+/// The machines that can be reclaimed in this decision, computed once.
 pub(crate) struct Reclaim<'f, 'a> {
     fleet: &'f Fleet<'a>,
     stopped: &'f BTreeSet<usize>,
-    /// In the order in which they are taken.
+    /// Candidates, in the order in which they are reclaimed.
     candidates: Option<Vec<Candidate<'f, 'a>>>,
-    /// For a kind of pool and a class, which of them may be taken, and how many of these are.
+    /// For each kind of pool and demand class: the eligible candidates, and how many are used up.
     eligible: BTreeMap<(usize, u8), (Vec<usize>, usize)>,
     taken: BTreeSet<usize>,
-    /// Machines that come back anyway: when, and by cluster and node.
+    /// Machines that are becoming free anyway, each with its time, cluster and node.
     coming: Vec<(Millis, &'f str, &'f str, &'f Machine)>,
-    /// For a kind of pool, which of them fit it, soonest first, and how many of these are spoken for.
+    /// For each kind of pool: the matching entries of `coming`, earliest first, and how many are claimed.
     fitting: BTreeMap<usize, (Vec<usize>, usize)>,
     spoken_for: BTreeSet<usize>,
 }
 
-/// The first of a list that is not taken yet; how far the list is used up is remembered.
+/// Returns the first entry of a list that is not taken, and remembers how much of the list is used up.
 fn next((list, used): &mut (Vec<usize>, usize), taken: &BTreeSet<usize>) -> Option<usize> {
     while list.get(*used).is_some_and(|i| taken.contains(i)) {
         *used += 1;
@@ -57,7 +58,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         }
     }
 
-    /// Takes one machine back for the demand; true if one is on its way to it already or now.
+    /// Reclaims one machine for the demand. Returns true if a matching machine is now becoming free.
     pub(crate) fn run(&mut self, d: &Demand, out: &mut Draft) -> bool {
         if d.class > class::CP_SURGE {
             return false;
@@ -96,7 +97,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         }
     }
 
-    /// When a node's machine should be free, taken back now or on its way already.
+    /// Estimates when a node's machine becomes free, whether it is reclaimed now or already being released.
     fn back_ms(&self, pool: &Pool<'_>, node: &NodeView<'_>, m: &Machine, out: &Draft) -> Millis {
         let seen = &self.fleet.seen;
         let mut at = returning::eta(seen, m, pool.spec.erase);
@@ -107,7 +108,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         at.max(quarantine.unwrap_or(at))
     }
 
-    /// Machines that come back anyway: returning in time, leaving, released or drained as surplus in this decision; and the candidates.
+    /// Collects the candidates, and the machines that become free anyway through releases or surplus drains.
     fn look_through(&mut self, out: &Draft) {
         let fleet = self.fleet;
         let mut released: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -161,7 +162,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
             .sort_unstable_by_key(|(at, c, node, _)| (*at, *c, *node));
     }
 
-    /// The first machine that fits this kind of pool, comes back by then, and is nobody's yet.
+    /// Returns the first unclaimed machine that matches this kind of pool and becomes free by `by`.
     fn coming_by(&mut self, kind: usize, by: Millis) -> Option<usize> {
         let (coming, spec) = (&self.coming, self.fleet.kinds[kind]);
         let list = self.fitting.entry(kind).or_insert_with(|| {
@@ -171,7 +172,8 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         next(list, &self.spoken_for).filter(|i| coming[*i].0 <= by)
     }
 
-    /// The first candidate of a lesser class; class 3 and 4 take only from worker pools whose gate is closed.
+    /// Returns the first lower-priority candidate. Classes 3 and 4 reclaim only from worker pools that may not update
+    /// yet.
     fn candidate(&mut self, than: u8, wanted: &Pool<'a>) -> Option<(usize, Candidate<'f, 'a>)> {
         let spec = self.fleet.kinds[wanted.kind];
         let list = self.candidates.as_deref().unwrap_or_default();
@@ -189,7 +191,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 }
 
-/// The pool's nodes that may be taken back.
+/// Adds the pool's reclaimable nodes to `list`.
 fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft, list: &mut Vec<Candidate<'f, 'a>>) {
     let (cluster, pool) = (at.cluster, at.pool);
     // What is not known of etcd may include this node (3.5.3).
@@ -231,7 +233,7 @@ fn candidates<'f, 'a>(at: Context<'f, 'a>, out: &Draft, list: &mut Vec<Candidate
     }
 }
 
-/// Whether the pool may surge and drain now, as far as reclaim asks.
+/// Returns whether the pool may run its rolling update now, for the purpose of reclaiming.
 fn gate_open(cluster: &Cluster<'_>, pool: &Pool<'_>, out: &Draft) -> bool {
     let version = pool.target.and_then(|t| t.version);
     creation::control_plane_busy(cluster).is_none()
@@ -240,7 +242,7 @@ fn gate_open(cluster: &Cluster<'_>, pool: &Pool<'_>, out: &Draft) -> bool {
         && !suspension::is_suspended(out, pool)
 }
 
-/// What demand the pool's newest nodes answer to.
+/// Returns the demand class that the pool's newest nodes were created for.
 fn class_of(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u8 {
     match (pool.is_cp, cluster.provisioned_ms.is_some()) {
         (_, false) => class::GROWTH,

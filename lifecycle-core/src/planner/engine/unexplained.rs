@@ -1,4 +1,4 @@
-//! 3.11, 3.5.7 No silent wait: every pool and node that is not as desired says what it waits for, and what would end the wait.
+//! Fallback explanations, so that every pool and node that is not in its desired state says what it is waiting for.
 use alloc::borrow::Cow;
 
 use crate::prelude::*;
@@ -12,7 +12,7 @@ use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States};
 use crate::planner::explain::{Until, explain, render};
 use crate::planner::{Context, Draft, Rule};
 
-/// Nodes that come, go or are not well, as far as no rule has spoken of them.
+/// Explains nodes that are being created, being removed or unhealthy, unless a rule already has.
 pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     for at in Context::all(fleet, cluster) {
         let absent = at.pool.nodes.iter().filter(|node| node.is_absent());
@@ -47,7 +47,7 @@ pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     }
 }
 
-/// Something blocks the drain, or it is past its deadline.
+/// Returns whether a drain is blocked or past its deadline.
 fn is_held_up(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
     let state = node.observed.map(|n| n.drain.state);
     let deadline_ms = ms_of(at.pool.spec.drain_deadline_s);
@@ -149,10 +149,10 @@ fn say_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft) {
     }
 }
 
-/// What was said first of each subject of one cluster.
+/// The first explanation for each subject in one cluster.
 type Said<'o> = BTreeMap<&'o str, &'o Explain>;
 
-/// The same for every cluster.
+/// Indexes the first explanation for each subject, for every cluster.
 fn said<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<Said<'o>> {
     let all: Vec<&Explain> = explain.iter().collect();
     let cluster = |e: &Explain| e.subject.find('/').unwrap_or(e.subject.len());
@@ -165,7 +165,7 @@ fn said<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<Said<'o>> {
     of_clusters.into_iter().map(first).collect()
 }
 
-/// Pools and nodes of a cluster that is Deleting or Aborting: what is given back now, and what for it waits.
+/// Explains the pools and nodes of a cluster that is Deleting or Aborting.
 pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     let about = |e: &&Explain| e.subject == cluster.id;
     let whole = out.own_explain().iter().rfind(about).cloned();
@@ -217,7 +217,7 @@ pub(crate) fn going(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft) {
     }
 }
 
-/// After everything: pools that no rule has spoken of, outdated nodes that wait for their turn, clusters that nothing will ever wake.
+/// Final pass: explains the remaining pools, outdated nodes that wait for their turn, and clusters that are stuck.
 pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft) {
     let is_awaited = |cluster: &&Cluster<'_>| {
         states.of(cluster).is_staying() && cluster.pools.iter().any(is_unfinished)
@@ -251,13 +251,13 @@ pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft) {
     }
 }
 
-/// Not as desired, be it that it is suspended, locked or about to change.
+/// Returns whether the pool is not in its desired state, including when it is suspended or has locked nodes.
 fn is_unfinished(pool: &Pool<'_>) -> bool {
     let is_left = |node: &NodeView<'_>| !node.up_to_date && node.left_alone.is_some();
     pool.is_changing() || !pool.is_calm() || pool.nodes.iter().any(is_left)
 }
 
-/// What was said of one thing, said of another that it holds up.
+/// Copies an explanation to another subject that it blocks.
 fn retold(of: &Explain, subject: &str, verdict: Verdict, text: &str, facts: Args) -> Explain {
     Explain {
         subject: subject.to_owned(),
@@ -270,7 +270,7 @@ fn retold(of: &Explain, subject: &str, verdict: Verdict, text: &str, facts: Args
     }
 }
 
-/// What stops the whole cluster stops its pools.
+/// Derives a pool's explanation from a wait that affects the whole cluster.
 fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Explain> {
     let whole = *said.get(at.cluster.id)?;
     let subject = at.pool.key.as_str();
@@ -288,7 +288,7 @@ fn say_whole(said: &Said<'_>, at: &Context<'_, '_>, state: State) -> Option<Expl
     })
 }
 
-/// What is done about one of its nodes is what the pool waits for.
+/// Derives a pool's explanation from an action on one of its nodes.
 fn say_deed(said: &Said<'_>, key: &str) -> Option<Explain> {
     let nodes = format!("{key}/");
     let about = said.range(nodes.as_str()..);
@@ -302,7 +302,7 @@ fn say_deed(said: &Said<'_>, key: &str) -> Option<Explain> {
     Some(say)
 }
 
-/// Nothing moves, and what stops one of its nodes stops the pool.
+/// Derives an idle pool's explanation from a blocked node.
 fn say_block(said: &Said<'_>, at: &Context<'_, '_>) -> Option<Explain> {
     let stands = |node: &NodeView<'_>| {
         node.phase == Phase::Active || node.is_over() || node.left_alone.is_some()
@@ -362,7 +362,7 @@ fn say_pool(at: &Context<'_, '_>) -> Explain {
     explain(waits, at.whole(), text, facts, UnblockKind::Node)
 }
 
-/// Outdated nodes wait for what their pool waits for.
+/// Explains outdated nodes, which wait for the same thing as their pool.
 fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mut Vec<Explain>) {
     let old = |node: &&NodeView<'_>| {
         let left = node.outdated || node.left_alone.is_some_and(|left_alone| left_alone.serves);
@@ -405,7 +405,7 @@ fn say_turns(at: &Context<'_, '_>, of_pool: &Explain, said: &Said<'_>, more: &mu
     }
 }
 
-/// I-D5: nothing is done and nothing will wake the engine, so somebody has to help.
+/// Invariant I-D5: marks waiting pools as blocked if the decision has no action and no wake-up time.
 fn say_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut Draft) {
     let said = said(fleet, &out.explain);
     let blocks = out.explain.iter().filter(|e| e.verdict == Verdict::Blocked);

@@ -1,4 +1,5 @@
-//! 3.5.4 Worker plan: give back, remediate, refill, then surge and drain behind the gate.
+//! Worker rules W-a to W-g: remove surplus nodes, replace unhealthy nodes, create missing nodes, then run the rolling
+//! update.
 use crate::prelude::*;
 use crate::{ConditionCode, Power, Strategy, UnblockKind, Verb, ms_of};
 
@@ -11,7 +12,7 @@ use crate::planner::creation::{control_plane_busy, skew};
 use crate::planner::demand::class;
 use crate::planner::{Context, Demand, Draft, Reason, Rule, housekeeping, suspension};
 
-/// W-a … W-f for every worker pool; W-g follows arbitration.
+/// Applies rules W-a to W-f to every worker pool. W-g runs after allocation.
 pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
     let pools = Context::all(fleet, &fleet.clusters[cluster_at]);
     for at in pools.filter(|at| !at.pool.is_cp) {
@@ -27,7 +28,7 @@ pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft) {
     }
 }
 
-/// W-g Fallback: the surge was not served and nothing of the pool moves: one drain as Contract First would.
+/// W-g: drains one node as Contract First would, if the pool got no spare machine and is otherwise idle.
 pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     let (at, pool) = (at.by(Rule::ContractWithoutSpare), at.pool);
     let moves = |node: &NodeView<'_>| {
@@ -44,7 +45,7 @@ pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     at.say_fallback(before, out)
 }
 
-/// How many of a decision's actions are drains that are meant.
+/// Counts the current cluster's `Drain` actions that match the predicate.
 fn count_drains(out: &Draft, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
     let actions = out.own_actions().iter();
     let drains = actions.filter(|a| matches!(a.verb, Verb::Drain { .. }) && is_meant(a));
@@ -52,7 +53,7 @@ fn count_drains(out: &Draft, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
 }
 
 impl Context<'_, '_> {
-    /// reason(x) to go. Of a surplus that goes first which is not as wanted.
+    /// Returns whether the node still has a reason to be removed. In a surplus, unhealthy and outdated nodes go first.
     pub(crate) fn has_reason(&self, node: &NodeView<'_>, is_surplus: bool, out: &Draft) -> bool {
         let is_unwanted = |y: &NodeView<'_>| y.unhealthy || y.outdated;
         let other = |y: &NodeView<'_>| {
@@ -64,7 +65,7 @@ impl Context<'_, '_> {
         !self.cluster.spec.paused && node.left_alone.is_none() && goes()
     }
 
-    /// Too few are available without a node that is being drained.
+    /// Returns whether too few nodes are available without this draining node.
     pub(crate) fn is_missed(&self, node: &NodeView<'_>) -> bool {
         // What its strategy lets go may go for a maintenance, too.
         let floor = if node.is_called_for {
@@ -75,7 +76,7 @@ impl Context<'_, '_> {
         self.pool.avail < floor && node.ready().is_true()
     }
 
-    /// Nodes that are given up for the time being: they count as missing, so that others come, and go only when removals go on.
+    /// Counts unhealthy nodes that cannot be removed yet. They count as missing, so that replacements are created.
     fn lost(&self, out: &Draft) -> u32 {
         let seen = &self.fleet.seen;
         // What somebody has his hand on is not replaced.
@@ -100,7 +101,7 @@ impl Context<'_, '_> {
         count(&self.pool.nodes, goes)
     }
 
-    /// Nodes that stay available when what is decided so far is done.
+    /// Counts the nodes that remain available after the drains decided so far.
     fn available(&self, out: &Draft) -> u32 {
         let node = |a: &crate::Action| self.pool.find(a.node()?);
         let going = count_drains(out, |a| {
@@ -115,12 +116,13 @@ impl Context<'_, '_> {
         count(&self.pool.nodes, is_unhealthy)
     }
 
-    /// Above so many unhealthy nodes none is removed.
+    /// Returns the maximum number of unhealthy nodes at which the engine still removes one.
     fn most_unhealthy(&self) -> u32 {
         self.pool.spec.max_unhealthy.down(self.pool.size).max(1)
     }
 
-    /// A cluster has a floor too: what leaves one pool waits until its work has a place in another, if there can be one without it.
+    /// Returns whether a surplus node may be drained without leaving the cluster short of workers. The drain waits if
+    /// another pool is about to add capacity.
     fn keeps_cluster_floor(&self, out: &Draft) -> bool {
         let workers = self.cluster.workers();
         let going = count_drains(out, |_| true);
@@ -143,7 +145,7 @@ impl Context<'_, '_> {
         !waits
     }
 
-    /// Its turn has not come.
+    /// Explains that the pool must wait for its turn, and returns false.
     fn wait(&self, text: &str, facts: crate::Args, kind: UnblockKind, out: &mut Draft) -> bool {
         out.waiting.insert(self.pool.number);
         out.waits(self.whole(), text, facts.clone(), (kind, facts));
@@ -151,7 +153,8 @@ impl Context<'_, '_> {
     }
 }
 
-/// W-a: re-check every drain, commit the finished ones, give surplus back. Never gated. Returns how many are being drained.
+/// W-a: re-checks drains, removes drained nodes and scales down, regardless of whose turn it is. Returns the number of
+/// draining nodes.
 fn give_back(at: &Context<'_, '_>, out: &mut Draft) -> u32 {
     let pool = at.pool;
     let mut drains = pool.draining;
@@ -224,7 +227,7 @@ fn give_back(at: &Context<'_, '_>, out: &mut Draft) -> u32 {
     drains
 }
 
-/// W-b: one unhealthy node at a time, while not too many are.
+/// W-b: drains one unhealthy node at a time, unless more than `max_unhealthy` are unhealthy.
 fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft) -> u32 {
     let pool = at.pool;
     if at.cluster.spec.paused || !at.fleet.seen.policy.remediation {
@@ -250,7 +253,7 @@ fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft) ->
     drains + 1
 }
 
-/// W-c: below size.
+/// W-c: creates nodes if the pool is below its size.
 fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft) {
     let pool = at.pool;
     let lost = at.lost(out);
@@ -278,7 +281,7 @@ fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft) {
     }));
 }
 
-/// M-1: what a maintenance calls for is emptied.
+/// M-1: drains nodes for a requested maintenance.
 fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft) -> u32 {
     if at.cluster.spec.paused {
         return drains;
@@ -299,7 +302,7 @@ fn empty_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft)
     drains
 }
 
-/// W-d: d1 the control plane first, d2 this pool's own turn.
+/// W-d: returns whether the pool may update now. The control plane goes first, then the worker pools in order.
 fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     let (pool, seen) = (at.pool, &at.fleet.seen);
     if pool.target.is_none() {
@@ -351,7 +354,7 @@ fn is_its_turn(at: &Context<'_, '_>, out: &mut Draft) -> bool {
     true
 }
 
-/// Nothing of the pool moves, and nothing can before it gets a machine.
+/// Returns whether the pool is idle and cannot proceed until it gets a machine.
 fn only_waits(at: &Context<'_, '_>, out: &Draft) -> bool {
     let pool = at.pool;
     let moves = |node: &NodeView<'_>| {
@@ -365,7 +368,7 @@ fn only_waits(at: &Context<'_, '_>, out: &Draft) -> bool {
         && !(steps_back && pool.nodes.iter().any(comes_back))
 }
 
-/// W-e: create before removing.
+/// W-e: creates surge nodes before outdated nodes are removed.
 fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft) {
     let pool = at.pool;
     let left_alone = |node: &NodeView<'_>| {
@@ -396,7 +399,7 @@ fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft) {
     }
 }
 
-/// W-f: drain outdated nodes, the unavailable ones first.
+/// W-f: drains outdated nodes, starting with the unavailable ones.
 fn drain_outdated_nodes(at: &Context<'_, '_>, mut drains: u32, unavailable: u32, out: &mut Draft) {
     let pool = at.pool;
     if at.say_hold_off(out) {

@@ -1,4 +1,4 @@
-//! What is under way in the world that was handed in goes on.
+//! Continues the operations that are already in progress when a simulation starts.
 use crate::fleet::returning::total_gb;
 use crate::prelude::*;
 use crate::{DeployMode, DrainBy, DrainState, Erase, Machine, MachineStatus, Node};
@@ -6,7 +6,7 @@ use crate::{DeployMode, DrainBy, DrainState, Erase, Machine, MachineStatus, Node
 use super::{Effect, Simulation};
 
 impl Simulation {
-    /// What is under way in the world that was handed in, goes on.
+    /// Schedules the remaining events of pending actions, deployments, drains and releases.
     pub(super) fn adopt(&mut self) {
         let t = self.world.policy.timings.clone();
         for p in self.world.observed.pending.clone() {

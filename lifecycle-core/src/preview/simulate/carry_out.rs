@@ -1,4 +1,4 @@
-//! Actions carried out on the observation.
+//! Execution of actions in a simulation.
 use crate::fleet::returning::total_gb;
 use crate::guard_holds;
 use crate::prelude::*;
@@ -10,7 +10,8 @@ use crate::{
 use super::{Effect, Simulation, names};
 
 impl Simulation {
-    /// Carries an action out as a host would: not if its guard does not hold.
+    /// Executes an action in the simulation and schedules its effects. Does nothing if the action's guard does not
+    /// hold.
     pub fn execute(&mut self, action: &Action) {
         if guard_holds(&self.world, action).is_err() {
             return;
@@ -80,7 +81,8 @@ impl Simulation {
         self.joins((cluster, node), mode, deployed.saturating_add(join));
     }
 
-    /// From the first report to settled: ready for `settle_s` at the end of the settle step, which is also when a learner is promoted.
+    /// Schedules a node's registration, readiness and learner promotion. The node is Ready for the last `settle_s` of
+    /// the settle step.
     pub(super) fn joins(&mut self, node: (&str, &str), mode: DeployMode, reports: Millis) {
         let settle = self.step(self.world.policy.timings.settle);
         let ready = settle.saturating_sub(ms_of(self.world.policy.settle_s));
@@ -112,7 +114,7 @@ impl Simulation {
         self.drains((cluster, node), started_ms);
     }
 
-    /// The end of a drain that began at this moment.
+    /// Schedules the end of a drain that began at `started_ms`.
     pub(super) fn drains(&mut self, node: (&str, &str), started_ms: Millis) {
         let ms = self.step(self.world.policy.timings.drain);
         self.after_of(ms, node, |cluster, node| Effect::DrainDone {
@@ -148,13 +150,13 @@ impl Simulation {
         self.after(release.saturating_add(wipe), back);
     }
 
-    /// The pool whose subnet the endpoint's address comes from.
+    /// Returns the control-plane pool, whose subnet provides the endpoint address.
     pub(super) fn endpoint_pool(&self, cluster: &str) -> Option<String> {
         let cp = self.cluster(cluster)?.control_plane.as_ref()?;
         Some(cp.id.clone())
     }
 
-    /// Takes an address from the pool's subnet, or gives it back.
+    /// Takes an address from the pool's subnet, or returns one if `back` is true.
     pub(super) fn address(&mut self, cluster: &str, pool: &str, back: bool) {
         let Some(cluster) = self.cluster(cluster) else {
             return;
@@ -207,7 +209,7 @@ impl Simulation {
         o.nodes.insert(at, n);
     }
 
-    /// The effect of an action whose time has come.
+    /// Applies the effect of a finished action to the observed state.
     pub(super) fn apply(&mut self, action: &Action) {
         let (cluster, _) = names(action);
         match &action.verb {
@@ -285,7 +287,7 @@ impl Simulation {
         }
     }
 
-    /// Nodes that neither Kubernetes nor a machine shows any more.
+    /// Removes nodes that have neither a Node object nor a machine.
     pub(super) fn forget(&mut self, cluster: &str) {
         let mut nodes = core::mem::take(&mut self.world.observed.nodes);
         let o = &self.world.observed;

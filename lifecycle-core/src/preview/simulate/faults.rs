@@ -1,4 +1,4 @@
-//! Nodes and deployments that fail, and etcd's reaction.
+//! Fault injection for nodes, deployments and releases, and its effect on etcd.
 use crate::fleet::etcd::tolerance;
 use crate::prelude::*;
 use crate::{DeployMode, EtcdMember, MachineStatus, Power, Tri};
@@ -6,13 +6,14 @@ use crate::{DeployMode, EtcdMember, MachineStatus, Power, Tri};
 use super::{Effect, Simulation, is_on};
 
 impl Simulation {
-    /// The node stops for good: not ready, its etcd member unhealthy, its machine on, and no power cycle helps.
+    /// Makes a node fail until you call [`heal_node`](Self::heal_node). The node becomes NotReady and its etcd member
+    /// unhealthy. Its machine stays on, and a power cycle does not help.
     pub fn fail_node(&mut self, cluster: &str, node: &str) {
         self.broken.insert((cluster.to_owned(), node.to_owned()));
         self.stop(cluster, node);
     }
 
-    /// The node's machine is off; it works again when it is powered on.
+    /// Powers off a node's machine. The node recovers when the machine is powered on again.
     pub fn power_off_node(&mut self, cluster: &str, node: &str) {
         self.stop(cluster, node);
         if let Some(m) = self.machine_of(cluster, node) {
@@ -32,7 +33,8 @@ impl Simulation {
         self.elect(cluster);
     }
 
-    /// Nodes that have failed and still are as they were then, as (cluster, node).
+    /// Iterates over the nodes that [`fail_node`](Self::fail_node) broke and that still exist, as `(cluster, node)`
+    /// pairs.
     pub fn failed_nodes(&self) -> impl Iterator<Item = (&str, &str)> {
         let is_there = |(cluster, node): &&(String, String)| {
             let mut nodes = self.world.observed.nodes.iter();
@@ -42,13 +44,13 @@ impl Simulation {
         failed.map(|(cluster, node)| (cluster.as_str(), node.as_str()))
     }
 
-    /// A failed node works again.
+    /// Makes a failed node healthy again.
     pub fn heal_node(&mut self, cluster: &str, node: &str) {
         self.broken.remove(&(cluster.to_owned(), node.to_owned()));
         self.revive(cluster, node);
     }
 
-    /// The deployment of the node's machine fails.
+    /// Makes the deployment of a node's machine fail. Has no effect unless the machine is Deploying.
     pub fn fail_deploy(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
         let machine = self.machine_of(cluster, node);
@@ -58,7 +60,8 @@ impl Simulation {
         }
     }
 
-    /// The release of the machine fails: it comes back only if it is released again.
+    /// Makes the release of a machine fail, so that it must be released again. Has no effect unless the machine is
+    /// Releasing.
     pub fn fail_release(&mut self, system_id: &str) {
         let now = self.world.now_ms;
         if let Some(m) = self.machine_in(system_id, MachineStatus::Releasing) {
@@ -68,8 +71,10 @@ impl Simulation {
         }
     }
 
-    /// The host restarts and has lost its journal: every call in flight has ended, `carried_out` (asked with the action's place in the
-    /// journal) or not, and nothing is pending any more.
+    /// Simulates a restart of the caller that loses its list of pending actions.
+    ///
+    /// Every pending action ends immediately. `carried_out` receives each action's index in that list, and returns
+    /// whether the action took effect.
     pub fn lose_journal(&mut self, carried_out: impl Fn(usize) -> bool) {
         let calls = |e: &Effect| matches!(e, Effect::Ends(_));
         self.effects.retain(|_, e| !calls(e));
@@ -81,13 +86,13 @@ impl Simulation {
         }
     }
 
-    /// Whether etcd can change anything; one whose members are not reported is taken to.
+    /// Returns whether etcd has quorum. An etcd with no reported members is assumed to have it.
     pub(super) fn has_majority(&mut self, cluster: &str) -> bool {
         let members = self.members(cluster);
         members.is_empty() || tolerance(members) >= 0
     }
 
-    /// While there is a majority, a healthy voter leads.
+    /// Elects a healthy voter as leader, if etcd has quorum and no healthy leader.
     pub(super) fn elect(&mut self, cluster: &str) {
         let has_majority = self.has_majority(cluster);
         let members = self.members(cluster);

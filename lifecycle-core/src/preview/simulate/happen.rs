@@ -1,4 +1,4 @@
-//! What happens by itself when its time has come.
+//! Applies scheduled events to a simulation.
 use crate::prelude::*;
 use crate::{
     Action, DeployMode, DrainState, Etcd, EtcdMember, MachineStatus, Node, Power, Tri, Verb,
@@ -87,8 +87,8 @@ impl Simulation {
         }
     }
 
-    /// As etcd does (`--strict-reconfig-check`): no change without a majority, no healthy voter goes if the others would have none. What was
-    /// right when the call began may be wrong when it arrives.
+    /// Returns whether etcd's `--strict-reconfig-check` would reject a member removal, because quorum is or would be
+    /// lost. The state may have changed since the action started.
     fn etcd_refuses(&mut self, action: &Action) -> bool {
         let Verb::RemoveEtcdMember { member_id, .. } = &action.verb else {
             return false;
@@ -101,7 +101,7 @@ impl Simulation {
         healthy <= voters / 2 || (goes && healthy - 1 <= (voters - 1) / 2)
     }
 
-    /// The node, if its machine is still deployed for it.
+    /// Returns the node if its machine is still Deployed.
     pub(super) fn alive(&mut self, cluster: &str, node: &str) -> Option<&mut Node> {
         let status = self.machine_of(cluster, node)?.status;
         let node = self.node(cluster, node);

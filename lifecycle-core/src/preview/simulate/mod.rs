@@ -1,4 +1,4 @@
-//! A small world: carries actions out on an observation and lets time pass by the timing table. No faults.
+//! In-memory simulation that executes actions on the observed state, and advances time by the policy's step durations.
 mod adopt;
 mod carry_out;
 mod faults;
@@ -12,17 +12,17 @@ use crate::{
     StepTime, World, ms_of,
 };
 
-/// Which column of the timing table is followed.
+/// Which step durations a simulation uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
-    /// Every step takes its median.
+    /// Every step takes its median duration.
     P50,
-    /// Every step takes its 90th percentile.
+    /// Every step takes its 90th-percentile duration.
     P90,
 }
 
 impl Pace {
-    /// How long a step takes.
+    /// Returns a step's duration at this pace.
     pub(super) const fn ms(self, t: StepTime) -> Millis {
         ms_of(match self {
             Self::P50 => t.p50_s,
@@ -31,54 +31,54 @@ impl Pace {
     }
 }
 
-/// What happens by itself at a moment of a [`Simulation`]. Machines go by their system id, nodes by cluster and name.
+/// A scheduled event in a [`Simulation`], such as the end of a deployment. Machines are identified by MAAS system ID.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Effect {
-    /// A pending call ends and its effect shows.
+    /// A pending action finishes, and its effect becomes visible.
     Ends(Box<Action>),
-    /// A machine's deployment is done.
+    /// The machine with this system ID finishes deploying.
     Deployed(String),
-    /// A node reports; on a control plane it is in etcd, as a learner if it joins.
+    /// A node registers with Kubernetes. A control-plane node also enters etcd, as a learner unless it is the first.
     Reports {
-        /// Its cluster.
+        /// Name of the node's cluster.
         cluster: String,
-        /// Its name.
+        /// Name of the node.
         node: String,
-        /// How it joins.
+        /// Whether the node initializes the control plane, joins the control plane or joins as a worker.
         mode: DeployMode,
     },
-    /// A node becomes ready.
+    /// A node becomes Ready.
     Ready {
-        /// Its cluster.
+        /// Name of the node's cluster.
         cluster: String,
-        /// Its name.
+        /// Name of the node.
         node: String,
     },
-    /// A learner becomes a voter.
+    /// A node's etcd learner is promoted to a voter.
     Promoted {
-        /// Its cluster.
+        /// Name of the node's cluster.
         cluster: String,
-        /// Its name.
+        /// Name of the node.
         node: String,
     },
-    /// A drain is done.
+    /// A node's drain finishes.
     DrainDone {
-        /// Its cluster.
+        /// Name of the node's cluster.
         cluster: String,
-        /// Its name.
+        /// Name of the node.
         node: String,
-        /// Which of its drains: when that began.
+        /// Start time of the drain, which distinguishes it from other drains of the same node.
         started_ms: Millis,
     },
-    /// A released machine begins to erase its disks.
+    /// The released machine with this system ID starts to erase its disks.
     Erasing(String),
-    /// A released machine is free again.
+    /// The released machine with this system ID becomes Ready.
     Back(String),
-    /// A node's machine is on again.
+    /// A node's machine finishes powering on.
     PoweredOn {
-        /// Its cluster.
+        /// Name of the node's cluster.
         cluster: String,
-        /// Its name.
+        /// Name of the node.
         node: String,
     },
 }
@@ -103,26 +103,46 @@ impl Effect {
     }
 }
 
-/// A world in motion: actions are carried out on the observation and time passes by the timing table. Nothing fails unless it is told to.
+/// An in-memory simulation that executes actions on a [`World`] and advances its clock.
 ///
-/// [`preview`](crate::preview()) runs on it; hosts may use it to try their policies out.
+/// Steps take the durations in the world's policy, and nothing fails unless you inject a fault.
+/// [`preview`](crate::preview()) uses it, and you can use it to test your own policy.
+///
+/// ```
+/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
+/// use palette_maas::lifecycle::{ClusterSpec, Machine, MachineStatus, Pace, PoolSpec, Simulation, World, decide};
+///
+/// let mut world = World::new(1_770_000_000_000);
+/// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));
+/// world.desired.clusters.push(ClusterSpec::new("edge").control_plane(PoolSpec::control_plane("cp", 1)));
+/// let mut simulation = Simulation::new(world, Pace::P50);
+///
+/// let decision = decide(&simulation.world);
+/// for action in &decision.actions {
+///     simulation.execute(action);
+/// }
+/// simulation.world.memory = decision.memory;
+/// simulation.advance(simulation.next_effect_ms().unwrap());
+/// assert_eq!(simulation.world.observed.machines[0].status, MachineStatus::Allocated);
+/// ```
 #[derive(Clone, Debug)]
 pub struct Simulation {
-    /// The world as it is now; its memory is the caller's to carry from decision to decision.
+    /// The current simulated state. Copy each decision's `memory` into it yourself.
     pub world: World,
     pace: Pace,
     effects: BTreeMap<(Millis, u64), Effect>,
     sequence: u64,
-    /// Nodes that no power cycle brings back.
+    /// Failed nodes that a power cycle does not recover.
     broken: BTreeSet<(String, String)>,
-    /// Control-plane nodes that cannot join before etcd has a majority again.
+    /// Control-plane nodes that cannot join until etcd regains quorum.
     waiting: BTreeSet<(String, String)>,
-    /// Nodes are sorted by cluster and id, and new ones take their place among them: they are found faster.
+    /// Whether nodes are kept sorted by cluster and ID, which speeds up lookups.
     sorted: bool,
 }
 
 impl Simulation {
-    /// Starts from `world`; what is under way there goes on from now, as if each step had just begun.
+    /// Creates a simulation from `world`. Operations that are already in progress continue as if their current step had
+    /// just begun.
     pub fn new(world: World, pace: Pace) -> Self {
         let mut sim = Self {
             world,
@@ -137,7 +157,7 @@ impl Simulation {
         sim
     }
 
-    /// Keeps the nodes, which are sorted by cluster and id, in that order.
+    /// Keeps the already sorted nodes in order when new nodes are added.
     pub(crate) fn keeps_order(self) -> Self {
         Self {
             sorted: true,
@@ -155,7 +175,7 @@ impl Simulation {
         self.effects.insert((at, self.sequence), effect);
     }
 
-    /// The same for something that happens to a node, of which cluster and name are given.
+    /// Schedules an event for the node with the given cluster and name.
     fn after_of(
         &mut self,
         ms: Millis,
@@ -165,18 +185,18 @@ impl Simulation {
         self.after(ms, effect(cluster.to_owned(), node.to_owned()));
     }
 
-    /// When something happens next by itself.
+    /// Returns the time of the next scheduled event, or `None` if there is none.
     #[must_use]
     pub fn next_effect_ms(&self) -> Option<Millis> {
         self.effects.keys().next().map(|(t, _)| *t)
     }
 
-    /// What is to happen by itself and when, soonest first.
+    /// Iterates over the scheduled events and their times, earliest first.
     pub fn to_come(&self) -> impl Iterator<Item = (Millis, &Effect)> {
         self.effects.iter().map(|((at, _), effect)| (*at, effect))
     }
 
-    /// Moves the clock, lets happen what is due, and observes anew.
+    /// Advances the clock to `to`, applies all events that are due, and updates the observation timestamps.
     pub fn advance(&mut self, to: Millis) {
         self.world.now_ms = self.world.now_ms.max(to);
         while let Some(entry) = self.effects.first_entry().filter(|e| e.key().0 <= to) {
@@ -199,7 +219,7 @@ impl Simulation {
         o.machine_at(system_id).and_then(|i| o.machines.get_mut(i))
     }
 
-    /// The machine, while it has this status.
+    /// Returns the machine if it has this status.
     fn machine_in(&mut self, system_id: &str, status: MachineStatus) -> Option<&mut Machine> {
         self.machine(system_id).filter(|m| m.status == status)
     }
@@ -225,12 +245,12 @@ impl Simulation {
     }
 }
 
-/// Whether the member runs on this node.
+/// Returns a predicate that matches the etcd member on this node.
 fn is_on(node: &str) -> impl Fn(&&mut EtcdMember) -> bool {
     move |m| m.node.as_deref() == Some(node)
 }
 
-/// The cluster and the node that an action is for.
+/// Returns the cluster and node names of an action.
 fn names(action: &Action) -> (&str, &str) {
     (action.cluster().unwrap_or(""), action.node().unwrap_or(""))
 }
