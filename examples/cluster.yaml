@@ -92,7 +92,8 @@ workers:
       min_disk_gb: 100
     rolling_update: expand_first
     # Without a spare machine, Expand First can wait for one (wait, the default), use Contract First for this update
-    # (fallback_contract), or reject the update (refuse). Palette itself always waits.
+    # (fallback_contract), or reject the update (refuse). With Palette, this field affects only the plan and its checks:
+    # once an update has started, Palette always waits.
     on_no_spare: wait
     # Hostnames of the nodes to remove first when you scale the pool down. By default, Palette chooses the nodes.
     # remove_first: [node09]

@@ -72,7 +72,8 @@ machines:
   # spread_by: rack-
 
 # If no spare machine is free, an upgrade can wait for one (wait, the default), remove the old node first
-# (fallback_contract), or be rejected (refuse). Palette itself always waits.
+# (fallback_contract), or be rejected (refuse). This field affects only the plan and its checks: once an upgrade has
+# started, Palette always waits.
 # on_no_spare: wait
 
 # Kubernetes version of the nodes. Palette chooses the version, so this field is used only to check version rules.
