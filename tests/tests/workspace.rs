@@ -95,6 +95,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "generate",
         &[
+            "command-line",
             "lifecycle-core",
             "lifecycle-driver",
             "maas-client",

@@ -249,8 +249,8 @@ impl Request {
     /// What the marks add to the first paragraph of the documentation.
     fn said(&self) -> Vec<String> {
         let right = match self.right {
-            "Administrator" => Some("Needs an administrator."),
-            "Owner" => Some("Needs the owner or an administrator."),
+            "Administrator" => Some("Requires an administrator."),
+            "Owner" => Some("Requires the owner or an administrator."),
             _ => None,
         };
         let versions = fields::versions(self.since.as_ref(), self.until.as_ref());
@@ -342,7 +342,7 @@ impl Parts {
     fn complete(&self, function: &mut Function, answer: &Type) {
         let Self { class, key } = self;
         let name = &function.signature.ident;
-        let calls = format!("Their calls follow without `.await`: `.{name}().get(…)`.");
+        let calls = format!("This method sends no request, so chain a call without `.await`: `.{name}().get(…)`.");
         add_to_summary(&mut function.attributes, &[calls]);
         let list = function.body.as_ref().ok();
         let body = quote! {
@@ -380,7 +380,7 @@ fn add_errors(attributes: &mut Vec<Attribute>, request: &Request, noun: &str) {
     let said = if request.path.value().contains('{') {
         format!(" [`NotFound`](crate::ErrorKind::NotFound) if there is no such {noun}.")
     } else {
-        " Those of any call.".to_owned()
+        " The errors that any API call can return.".to_owned()
     };
     attributes.push(syn::parse_quote!(#[doc = ""]));
     attributes.push(syn::parse_quote!(#[doc = " # Errors"]));

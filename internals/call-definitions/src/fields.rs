@@ -43,9 +43,9 @@ fn records(models: &[Path]) -> TokenStream {
 /// What is said of the versions that know something.
 pub(crate) fn versions(since: Option<&LitStr>, until: Option<&LitStr>) -> Option<String> {
     match (since.map(LitStr::value), until.map(LitStr::value)) {
-        (Some(since), Some(until)) => Some(format!("Only versions {since} to {until} know it.")),
-        (Some(since), None) => Some(format!("Needs version {since} or newer.")),
-        (None, Some(until)) => Some(format!("Only versions up to {until} know it.")),
+        (Some(since), Some(until)) => Some(format!("Supported in versions {since} to {until}.")),
+        (Some(since), None) => Some(format!("Requires version {since} or later.")),
+        (None, Some(until)) => Some(format!("Supported up to version {until}.")),
         (None, None) => None,
     }
 }

@@ -30,26 +30,26 @@ const CLOCK: [&str; 4] = [
     "clock",
     "Clock | None",
     "None",
-    "The clock of waiters, for simulated servers.",
+    "The clock that waits and timeouts use. Pass the simulator's clock in tests.",
 ];
 
 const MAAS: About = About {
-    title: "Clients of Canonical MAAS.",
-    client: "one MAAS server: its URL, such as `http://10.11.12.13:5240/MAAS`, and an API key, `consumer:token:secret`",
-    from_env: "The client that `MAAS_URL` and `MAAS_API_KEY` describe.",
+    title: "Clients for the Canonical MAAS API.",
+    client: "MAAS. It takes a URL, such as `http://10.11.12.13:5240/MAAS`, and an API key of the form `consumer:token:secret`",
+    from_env: "Creates a client from the environment variables `MAAS_URL` and `MAAS_API_KEY`.",
     settings: &[CLOCK],
 };
 
 const PALETTE: About = About {
-    title: "Clients of Spectro Cloud Palette.",
-    client: "Palette: its URL, such as `https://api.spectrocloud.com`, and an API key",
-    from_env: "The client that `PALETTE_URL`, `PALETTE_API_KEY` and, if there is one, `PALETTE_PROJECT` describe.",
+    title: "Clients for the Spectro Cloud Palette API.",
+    client: "Palette. It takes a URL, such as `https://api.spectrocloud.com`, and an API key",
+    from_env: "Creates a client from the environment variables `PALETTE_URL`, `PALETTE_API_KEY` and, optionally, `PALETTE_PROJECT`.",
     settings: &[
         [
             "project",
             "str | None",
             "None",
-            "The project, by name or uid, that the calls apply to. Without one they apply to the tenant.",
+            "The name or UID of the project that calls apply to. By default, calls apply to the tenant.",
         ],
         CLOCK,
     ],
@@ -111,7 +111,7 @@ fn error_class(kind: ErrorKind) -> String {
 /// One class per kind of error.
 fn errors() -> String {
     let mut text = format!(
-        "{HEAD}\"\"\"One exception class per kind of error, all under `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\n\n__all__ = [\n"
+        "{HEAD}\"\"\"One exception class for each kind of error. All are subclasses of `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\n\n__all__ = [\n"
     );
     let mut names: Vec<_> = ErrorKind::ALL
         .iter()
@@ -380,7 +380,7 @@ impl<'a> Package<'a> {
 
     fn init(&self) -> String {
         let mut text = format!(
-            "{HEAD}\"\"\"{}\n\n`Client` blocks, `AsyncClient` has the same calls as coroutines.\n\"\"\"\n\nfrom typing import TYPE_CHECKING\n\n\
+            "{HEAD}\"\"\"{}\n\n`Client` has blocking methods. `AsyncClient` has the same methods as coroutines.\n\"\"\"\n\nfrom typing import TYPE_CHECKING\n\n\
              from .. import errors\nfrom .._lazy import lazy\nfrom ..errors import *  # noqa: F403\n\nif TYPE_CHECKING:\n",
             self.about.title
         );
@@ -405,7 +405,7 @@ impl<'a> Package<'a> {
         for name in self.files.keys() {
             text += &format!("    \"{name}\",\n");
         }
-        text += "]\n__all__ += errors.__all__\n\nif not TYPE_CHECKING:\n    # A file is imported when one of its names is first asked for.\n    __getattr__, __dir__ = lazy(\n        __name__,\n        {\n";
+        text += "]\n__all__ += errors.__all__\n\nif not TYPE_CHECKING:\n    # Each submodule is imported when one of its names is first used.\n    __getattr__, __dir__ = lazy(\n        __name__,\n        {\n";
         for (file, names) in &files {
             let names: Vec<_> = names.iter().map(|name| format!("\"{name}\"")).collect();
             let names: Vec<_> = names.iter().map(String::as_str).collect();
@@ -424,7 +424,7 @@ impl<'a> Package<'a> {
     fn choices(&self, choices: &Choices, module: &mut Module) -> Result<(), String> {
         let labels: Vec<_> = choices.values.iter().map(|value| value.label).collect();
         let mut doc = self.told(choices.doc)?.text;
-        doc += "\n\nA newer server may know more of them.\n";
+        doc += "\n\nA newer server may return other values.\n";
         for value in choices.values {
             doc += &format!("\n* `{}`: {}", value.label, self.told(value.doc)?.text);
         }
@@ -441,7 +441,7 @@ impl<'a> Package<'a> {
             module.body += "\n";
             module.body += &literal(&name, &all.into_iter().collect::<Vec<_>>());
             module.body += &format!(
-                "\"\"\"What calls take for a `{}`: what people see, or the server's own name.\"\"\"\n",
+                "\"\"\"A `{}` as an argument: either its display name or its name in the API.\"\"\"\n",
                 choices.name
             );
         }
@@ -516,7 +516,7 @@ impl<'a> Package<'a> {
                 docstring(&self.told(field.doc)?.text, "    ")
             );
         }
-        module.body += "    extra: NotRequired[Mapping[str, Any]]\n    \"\"\"What this version has no field for, by its place in the request.\"\"\"\n";
+        module.body += "    extra: NotRequired[Mapping[str, Any]]\n    \"\"\"Additional request values that this version has no field for, keyed by their path in the request.\"\"\"\n";
         module.types += "Mapping Any NotRequired ";
         Ok(())
     }
@@ -555,8 +555,8 @@ impl<'a> Package<'a> {
         let text = self.told(key.doc)?.text;
         Ok(match key.of {
             _ if !text.is_empty() => text,
-            [record, ..] => format!("The key of the `{}`.", record().name),
-            [] => "The object's key.".to_owned(),
+            [record, ..] => format!("The identifier of the `{}`.", record().name),
+            [] => "The object's identifier.".to_owned(),
         })
     }
 
@@ -597,7 +597,7 @@ impl<'a> Package<'a> {
                         name: "extra",
                         kind: "Mapping[str, Any] | None".to_owned(),
                         default: Some("None"),
-                        doc: "What this version has no argument for, by its name in the request."
+                        doc: "Additional request parameters that this version has no argument for."
                             .to_owned(),
                     });
                 }
@@ -633,25 +633,25 @@ impl<'a> Package<'a> {
             time(
                 "timeout",
                 seconds,
-                "The longest wait, in seconds; 0 polls once. Default 1 hour.",
+                "Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.",
             );
             time(
                 "min_delay",
                 seconds,
-                "The delay after the first poll, in seconds; it grows while nothing changes. Default 5.",
+                "Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default: 5.",
             );
             time(
                 "max_delay",
                 seconds,
-                "The longest delay between polls, in seconds. Default 30.",
+                "Maximum delay between polls, in seconds. Default: 30.",
             );
             time(
                 "on_progress",
                 "Callable[[WaitProgress], object] | None",
                 if awaited {
-                    "Is called after each poll, and awaited if it is a coroutine function. What it raises ends the wait."
+                    "Function or coroutine function to call after each poll. If it raises an exception, the wait ends."
                 } else {
-                    "Is called after each poll. What it raises ends the wait."
+                    "Function to call after each poll. If it raises an exception, the wait ends."
                 },
             );
             end = ", on_progress=on_progress";
@@ -659,7 +659,7 @@ impl<'a> Package<'a> {
             time(
                 "timeout",
                 seconds,
-                "The longest time for each attempt, in seconds, instead of the client's.",
+                "Maximum time for each attempt, in seconds. Overrides the client's timeout.",
             );
         }
         let given = positional
@@ -804,12 +804,16 @@ impl<'a> Package<'a> {
             }
         }
         if fields {
-            arguments += &wrapped("fields: What the operation takes, by name.");
+            arguments += &wrapped("fields: The operation's parameters, as keyword arguments.");
         }
         if !arguments.is_empty() {
             doc += &format!("\n\nArgs:\n{}", arguments.trim_end());
         }
-        let any = ["Those of any call.", "As any call."];
+        let any = [
+            "The errors that any API call can return.",
+            "Those of any call.",
+            "As any call.",
+        ];
         if let Some(errors) = told.errors.filter(|errors| !any.contains(&errors.as_str())) {
             doc += &format!("\n\nRaises:\n{}", wrapped(&errors).trim_end());
         }
@@ -826,14 +830,14 @@ impl<'a> Package<'a> {
     ) -> Result<(), String> {
         let base = if awaited { "Awaited" } else { "Blocking" };
         let ways = if awaited {
-            "Its calls are coroutines."
+            "Its methods are coroutines."
         } else {
-            "Its calls block."
+            "Its methods are blocking."
         };
         module.body += &format!(
             "\n\nclass {name}(_by_hand.{base}):\n    {}\n",
             docstring(
-                &format!("A client of {}. {ways}", self.about.client),
+                &format!("A client for {}. {ways}", self.about.client),
                 "    "
             )
         );
@@ -911,7 +915,7 @@ impl<'a> Package<'a> {
             ),
             indented(
                 &format!(
-                    "Nothing is sent yet. Without a URL and a key it is the client of `from_env`.\n\nArgs:\n{doc}\nRaises:\n    `InvalidInputError` names what is malformed."
+                    "Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.\n\nArgs:\n{doc}\nRaises:\n    `InvalidInputError` if an argument is malformed."
                 ),
                 "        "
             ),
@@ -932,7 +936,7 @@ impl<'a> Package<'a> {
             ),
             indented(
                 &format!(
-                    "{} The arguments are those of the class.",
+                    "{} The keyword arguments are the same as the constructor's.",
                     self.about.from_env
                 ),
                 "        "

@@ -197,7 +197,7 @@ impl<'a> File<'a> {
     fn choices(&mut self, choices: &Choices) -> Result<(), String> {
         self.blank();
         self.doc(
-            &format!("{}\n\nNewer servers may send others.", choices.doc),
+            &format!("{}\n\nA newer server may return other values.", choices.doc),
             "",
         )?;
         let name = choices.name;
@@ -213,7 +213,7 @@ impl<'a> File<'a> {
         if takes_names(choices) {
             self.blank();
             let doc = format!(
-                "What calls take for a `{name}`: what people see, or the server's own name."
+                "A `{name}` as an argument: either its display name or its name in the API."
             );
             self.put(tsdoc(&doc, ""));
             self.put(format!("export type {name}Name =\n  | {name}"));
@@ -255,13 +255,13 @@ impl<'a> File<'a> {
         }
         for (name, place, field) in clients::other_names(record) {
             let kind = self.expression(&field.kind, Side::Answered);
-            let doc = format!("The same as `{place}`. It is not enumerable.");
+            let doc = format!("Alias of `{place}`. This property is not enumerable.");
             self.put(tsdoc(&doc, "  "));
             self.put(format!("  readonly {name}: {kind};\n"));
         }
         if is_given {
             self.doc(
-                "What has no name in this version: values by their place in the request.",
+                "Additional request values that this version has no field for, keyed by their path in the request.",
                 "  ",
             )?;
             self.put("  extra?: Record<string, unknown>;\n");
@@ -278,7 +278,9 @@ impl<'a> File<'a> {
         let name = field.name;
         self.put(format!("  {name}_ms?: number{unset};\n"));
         self.put(tsdoc(
-            &format!("@deprecated It counts seconds; `{name}_ms` says what it counts."),
+            &format!(
+                "@deprecated This value is in seconds. Use `{name}_ms`, which is in milliseconds."
+            ),
             "  ",
         ));
         self.put(format!("  {name}?: number{unset};\n"));
@@ -370,7 +372,7 @@ impl<'a> File<'a> {
             if name != key.name {
                 let kind = self.expression(&key.kind, Side::Answered);
                 self.blank();
-                self.put(tsdoc(&format!("The same as `{}`.", key.name), "  "));
+                self.put(tsdoc(&format!("Alias of `{}`.", key.name), "  "));
                 self.put(format!(
                     "  get {name}(): {kind} {{\n    return this.{};\n  }}\n",
                     key.name
@@ -388,7 +390,7 @@ impl<'a> File<'a> {
     fn client(&mut self, calls: &Class) -> Result<(), String> {
         let base = self.uses("AnyClient");
         self.put(format!(
-            "/** All calls of the client. */\nexport abstract class ClientCalls extends {base} {{\n"
+            "/** The client's API calls. */\nexport abstract class ClientCalls extends {base} {{\n"
         ));
         for (name, class) in &self.client.classes {
             let Some(accessor) = class.accessor else {

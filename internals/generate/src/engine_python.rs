@@ -15,7 +15,7 @@ use crate::{
 
 const HEAD: &str = "\
 # Made by `make generate` from the types of lifecycle-core and lifecycle-driver.
-\"\"\"The values of the engine and of the driver.\"\"\"
+\"\"\"Types for the inputs and results of the engine and the driver.\"\"\"
 
 from __future__ import annotations
 

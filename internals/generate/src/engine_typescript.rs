@@ -42,7 +42,7 @@ fn worded(definitions: &BTreeMap<String, Definition>) -> String {
         let within = within(definitions, &[name]);
         WORDED.iter().any(|&worded| within.contains(worded))
     };
-    let mut text = "\n/** @internal Types that print as words, with the fields that hold others. */\nexport const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {\n".to_owned();
+    let mut text = "\n/** @internal Types that have a text representation, and the fields that contain such types. */\nexport const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {\n".to_owned();
     for (name, definition) in definitions
         .iter()
         .filter(|(name, _)| leads(name) && element(definitions, name) == name.as_str())

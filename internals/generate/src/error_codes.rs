@@ -1,4 +1,8 @@
-//! The page of all error codes.
+//! The page of error codes. The codes come from the crates, and their causes and fixes from `error_codes.txt`.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
 
 use lifecycle_core::Code;
 use lifecycle_driver::pools::CODES;
@@ -7,45 +11,89 @@ use lifecycle_driver::{
 };
 use sdk_transport::ErrorKind;
 
-pub(crate) fn page() -> String {
-    let row = |code: &str, meaning: &str| format!("| `{code}` | {meaning} |\n");
-    let kinds: String = ErrorKind::ALL
-        .iter()
-        .map(|kind| row(kind.code(), kind.meaning()))
-        .chain([
-            row(
-                APPROVAL_NEEDED,
-                "`apply` of the driver would replace nodes, and nobody has approved that",
-            ),
-            row(
-                IN_MAINTENANCE,
-                "Somebody works on a machine that would be given back or replaced.",
-            ),
-            row(
-                PLAN_CHANGED,
-                "An operation needs more than was agreed to; `more` of its details says what.",
-            ),
-            row(
-                TOO_MANY_LOST,
-                "An operation would cost more machines in use than `max_lost` allows, and has not begun.",
-            ),
-            row(
-                VM_HOST_IN_USE,
-                "Virtual machines of others run on the servers of a cluster that is to be deleted.",
-            ),
-        ])
-        .chain(CODES.map(|(code, meaning)| row(code, meaning)))
-        .collect();
-    let rules: String = Code::ALL
-        .iter()
-        .map(|code| row(code.as_str(), code.meaning()))
-        .collect();
-    format!(
-        "<!-- Made by `make generate` from `sdk_transport::ErrorKind` and `lifecycle_core::Code`. -->\n\
-         # Error codes\n\n\
-         The codes are the same in Rust (`Error::code()`), Python (`error.code`) and Node (`error.code`) and never change their meaning.\n\n\
-         ## Clients and driver\n\n| Code | Meaning |\n|---|---|\n{kinds}\n\
-         ## Lifecycle rules\n\nRefusals (`E_…`) and warnings (`W_…`) of the engine. As an error of the driver a refusal has kind `REFUSED` and this code.\n\n\
-         | Code | Meaning |\n|---|---|\n{rules}"
-    )
+use crate::markdown::Page;
+
+const FILE: &str = "internals/generate/src/error_codes.txt";
+
+pub(crate) fn page(root: &Path) -> Result<String, String> {
+    page_from(&fs::read_to_string(root.join(FILE)).map_err(|error| format!("{FILE}: {error}"))?)
+}
+
+fn page_from(texts: &str) -> Result<String, String> {
+    let mut rows = BTreeMap::new();
+    for line in texts.lines() {
+        if line.is_empty() || line.starts_with('#') {
+            continue;
+        }
+        let [code, cause, fix] = line.split(" | ").collect::<Vec<_>>()[..] else {
+            return Err(format!("{FILE}: expected `CODE | cause | fix`: {line}"));
+        };
+        if rows.insert(code, (cause, fix)).is_some() {
+            return Err(format!("{FILE} lists {code} twice"));
+        }
+    }
+
+    let clients = ErrorKind::ALL.iter().map(|kind| kind.code()).collect();
+    let mut driver = vec![
+        APPROVAL_NEEDED,
+        IN_MAINTENANCE,
+        PLAN_CHANGED,
+        TOO_MANY_LOST,
+        VM_HOST_IN_USE,
+    ];
+    driver.extend(CODES.map(|(code, _)| code));
+    let rules = Code::ALL.iter().map(|code| code.as_str()).collect();
+    let sections: [(&str, &str, Vec<&str>); 3] = [
+        (
+            "Clients",
+            "The MAAS and Palette clients return these codes. The driver and the CLI pass them on.",
+            clients,
+        ),
+        (
+            "Driver",
+            "The driver reports these codes while it applies, deletes, restarts or repairs.",
+            driver,
+        ),
+        (
+            "Lifecycle rules",
+            "These codes come from validating a document or planning a change. When a lifecycle rule rejects a change, the driver \
+             returns an error of kind `REFUSED` with the rule's code.",
+            rules,
+        ),
+    ];
+
+    let mut page = Page::new("Error codes", FILE);
+    page.paragraph(
+        "Every error has a code, which is the same in the CLI, Python (`error.code`), Node.js (`error.code`) and Rust \
+         (`Error::code()`). A code never changes its meaning, so match on codes and not on messages. Codes that start with `W_` \
+         are warnings. To diagnose a problem by its symptoms, see [Troubleshooting](../troubleshooting.md).",
+    );
+    for (title, introduction, mut codes) in sections {
+        page.heading(2, title);
+        page.paragraph(introduction);
+        codes.sort_unstable();
+        let mut table = "| Code | Cause | Fix |\n|---|---|---|".to_owned();
+        for code in codes {
+            let missing = || format!("add the cause and the fix for {code} to {FILE}");
+            let (cause, fix) = rows.remove(code).ok_or_else(missing)?;
+            table += &format!("\n| `{code}` | {cause} | {fix} |");
+        }
+        page.block(&table);
+    }
+    match rows.keys().next() {
+        Some(code) => Err(format!("{FILE} lists {code}, which is not an error code")),
+        None => Ok(page.finish()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn code_without_a_fix_fails_generation() {
+        let texts = include_str!("error_codes.txt");
+        let error = page_from(&texts.replace("\nE_CAPACITY |", "\n# E_CAPACITY |")).unwrap_err();
+        assert!(error.contains("the fix for E_CAPACITY"), "{error}");
+    }
 }

@@ -1,25 +1,32 @@
-//! The table of all calls of the MAAS client: what each sends, who may make it, which servers know it.
+//! The page that lists each MAAS call with its request, required permission and supported versions.
 
 use sdk_transport::definition::{Block, Definition, Operation, Right};
 
 const HEAD: &str = "\
 <!-- Written by `make generate` from the definitions of the calls. -->
-# All calls of MAAS
+# MAAS API coverage
 
-Every call that MAAS 2.9 to 3.8 has for clients, under its name in Rust and Python; JavaScript writes `listAllocated` for
-`list_allocated`. *Who* may make it: anybody without a key, every user, the object's owner (and administrators), or
-administrators only. What a server is too old or too new for is refused before it is sent.
+The client has a method for every call that MAAS 2.9 to 3.8 offers to API clients. The table gives the Rust and Python
+names. JavaScript uses camel case, such as `listAllocated` for `list_allocated`. If your MAAS version does not support a
+call, the client fails without sending the request.
 
-Two groups have no methods, as there is nothing that they could do: `pods/` is another name of `vm-hosts/`, and every change
-of `networks/` is answered with 410.
+The *Permission* column says who can make the call:
 
-| call | request | who | MAAS |
+- **public:** no API key is required.
+- **user:** any MAAS user.
+- **owner:** the object's owner, or an administrator.
+- **administrator:** only an administrator.
+
+Two API paths have no methods. `pods/` is an alias of `vm-hosts/`, and MAAS rejects every change to `networks/` with
+HTTP 410.
+
+| Method | Request | Permission | MAAS versions |
 |---|---|---|---|
 ";
 
 fn who(operation: &Operation) -> &'static str {
     match operation.right {
-        Right::Anybody => "anybody",
+        Right::Anybody => "public",
         Right::User => "user",
         Right::Owner => "owner",
         _ => "administrator",
@@ -29,7 +36,7 @@ fn who(operation: &Operation) -> &'static str {
 fn versions(operation: &Operation) -> String {
     match (operation.since, operation.until) {
         (None, None) => String::new(),
-        (Some(since), None) => format!("{since} or newer"),
+        (Some(since), None) => format!("{since} or later"),
         (None, Some(until)) => format!("up to {until}"),
         (Some(since), Some(until)) => format!("{since} to {until}"),
     }

@@ -1,13 +1,17 @@
-//! Writes everything that is generated.
+//! Writes the generated files: schemas, bindings, reference pages and expected test results.
 
+mod cli;
 mod client_python;
 mod client_typescript;
 mod clients;
+mod documents;
 mod engine_python;
 mod engine_typescript;
 mod error_codes;
+mod field_support;
 mod golden;
 mod maas_calls;
+mod markdown;
 mod palette_calls;
 mod prose;
 mod schemas;
@@ -21,7 +25,7 @@ use std::{
     process::ExitCode,
 };
 
-/// A generated file: its path from the root of the repository, and what must be in it.
+/// A generated file: its path from the root of the repository, and its content.
 struct Output {
     path: String,
     text: String,
@@ -36,7 +40,7 @@ impl Output {
     }
 }
 
-/// Everything that is generated. A new kind is a line here, and a module that says what is in it.
+/// Returns every generated file. To add a kind of file, write a module and call it here.
 fn outputs(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
     let engine = schemas::engine();
     let schemas = [engine.clone(), schemas::driver()].concat();
@@ -49,10 +53,12 @@ fn outputs(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
             "bindings-node/ts/lifecycle-types.ts",
             engine_typescript::module(&schemas),
         ),
-        Output::new("docs/reference/error-codes.md", error_codes::page()),
+        Output::new("docs/reference/error-codes.md", error_codes::page(root)?),
         Output::new("docs/reference/maas-calls.md", maas_calls::page()),
         Output::new("docs/reference/palette-calls.md", palette_calls::page()?),
     ];
+    all.extend(cli::files()?);
+    all.extend(documents::files()?);
     all.extend(client_typescript::files()?);
     all.extend(schemas::files(&engine)?);
     all.extend(schemas::shipped(&engine)?);
@@ -63,7 +69,7 @@ fn outputs(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
     Ok(all)
 }
 
-/// The files that are not as they must be.
+/// Returns the files that are missing or out of date.
 fn stale<'a>(root: &Path, outputs: &'a [Output]) -> Vec<&'a Output> {
     let is_current = |output: &Output| {
         fs::read(root.join(&output.path)).is_ok_and(|had| had == output.text.as_bytes())

@@ -1,4 +1,4 @@
-//! The table of all calls of the Palette client: what each sends, whom it concerns, and whether it is simulated.
+//! The page that lists each Palette call with its request and scope, and whether the simulator implements it.
 
 use std::error::Error;
 
@@ -8,23 +8,25 @@ use crate::maas_calls::written;
 
 const HEAD: &str = "\
 <!-- Written by `make generate` from the definitions of the calls. -->
-# All calls of Palette
+# Palette API coverage
 
-Every call under its name in Rust and Python; JavaScript writes `addPack` for `add_pack`. *Scope* says whom a call concerns: the
-tenant, or the project that the client is for. Every request and every answer is tested against the published specification.
-*Simulated* are the operations that public clients use: there the simulated Palette behaves like the real one, and tests go
-through it.
+The table gives the Rust and Python name of each method of the Palette client. JavaScript uses camel case, such as
+`addPack` for `add_pack`. Tests check every request and response against Palette's published API specification.
 
-| call | request | scope | simulated |
+- **Scope** says whether a call applies to the tenant or to the client's project.
+- **Simulated** marks the calls that the [simulator](../simulation.md) implements. These are the operations that public
+  Palette clients use.
+
+| Method | Request | Scope | Simulated |
 |---|---|---|---|
 ";
 
 const EXCEPTIONS: &str = "
-## Without a call of their own
+## Operations without a method
 
-Operations that other clients use, and why nothing is missing.
+Other Palette clients use these operations, but this client has no method for them.
 
-| request | in its place |
+| Request | Use instead |
 |---|---|
 ";
 
@@ -38,16 +40,18 @@ const NOT_SIMULATED: &str =
 const REFUSED: &str = "
 ## Not simulated
 
-Operations that public clients use for other things than clusters on MAAS. The simulated Palette refuses them with
+Public clients use these operations for features other than clusters on MAAS. The simulator rejects them with
 `NotSimulated`.
 
 ";
 
-const SINGLE_SIGN_ON: &str = "the console or Terraform: single sign-on is set up once for a tenant";
+const SINGLE_SIGN_ON: &str =
+    "The Palette console or Terraform. Single sign-on is a one-time setup for a tenant.";
 
-const EDGE_HOSTS: &str = "the console or Terraform: the client is for clusters on MAAS";
+const EDGE_HOSTS: &str =
+    "The Palette console or Terraform. This client manages only clusters on MAAS.";
 
-const APPLICATIONS: &str = "the console or Terraform: the client makes no clusters inside others";
+const APPLICATIONS: &str = "The Palette console or Terraform. This client does not manage virtual clusters or their applications.";
 
 /// Beginnings of used operations that no call sends, and what does the same.
 const OTHERWISE: &[(&str, &str)] = &[
@@ -62,7 +66,7 @@ const OTHERWISE: &[(&str, &str)] = &[
     ("/v1/spectroclusters/virtual", APPLICATIONS),
     (
         "/v1/spectroclusters/{uid}/vms",
-        "`kubectl` or Terraform: virtual machines are objects in the cluster",
+        "`kubectl` or Terraform. Virtual machines are Kubernetes objects.",
     ),
     ("/v1/tenants/{tenantUid}/domains", SINGLE_SIGN_ON),
     ("/v1/tenants/{tenantUid}/oidc/config", SINGLE_SIGN_ON),
@@ -70,21 +74,21 @@ const OTHERWISE: &[(&str, &str)] = &[
     ("/v1/tenants/{tenantUid}/sso/auth/providers", SINGLE_SIGN_ON),
     (
         "/v1/overlords/vsphere/{uid}/pools",
-        "`ip_pools`: the same under the path of MAAS",
+        "`ip_pools`, which uses the equivalent path for MAAS.",
     ),
     (
         "/v1/users/assets/locations/s3/{uid}",
-        "`backup_locations.delete`, which removes stores of any kind",
+        "`backup_locations.delete`, which deletes any type of backup location.",
     ),
     (
         "/v1/users/assets/vsphere/dnsMappings",
-        "Terraform: they name networks of vSphere, and MAAS names its machines by itself",
+        "Terraform. DNS mappings apply to vSphere networks; MAAS manages its own DNS.",
     ),
 ];
 
 fn scope(operation: &Operation) -> &'static str {
     match operation.right {
-        Right::Anybody => "none: without credentials",
+        Right::Anybody => "none (no credentials required)",
         _ if operation.tenant => "tenant",
         _ => "project or tenant",
     }
@@ -138,7 +142,9 @@ pub(crate) fn page() -> Result<String, Box<dyn Error>> {
             .iter()
             .find(|(known, _)| path.starts_with(known))
             .ok_or_else(|| {
-                format!("{method} {path} is used by others: no call sends it, and nothing says why")
+                format!(
+                    "other clients use {method} {path}: add a call for it, or a reason to OTHERWISE"
+                )
             })?;
         page += &format!("| `{method} {path}` | {} |\n", reason.1);
     }

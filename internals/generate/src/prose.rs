@@ -1,6 +1,6 @@
-//! Rustdoc in the comments of other languages.
+//! Converts rustdoc to Python docstrings, TSDoc and Markdown.
 
-/// A docstring with its quotes; lines after the first begin with `indent`.
+/// Returns a Python docstring, including its quotes. Lines after the first start with `indent`.
 pub(crate) fn docstring(doc: &str, indent: &str) -> String {
     let text = plain(doc)
         .replace('\\', "\\\\")
@@ -13,7 +13,7 @@ pub(crate) fn docstring(doc: &str, indent: &str) -> String {
     }
 }
 
-/// A TSDoc comment with its line break, each line after `indent`; nothing without text.
+/// Returns a TSDoc comment that ends with a line break, or an empty string if `doc` is empty. Each line starts with `indent`.
 pub(crate) fn tsdoc(doc: &str, indent: &str) -> String {
     let text = plain(doc).replace("*/", "* /");
     match lines(&text).as_slice() {
@@ -27,6 +27,13 @@ pub(crate) fn tsdoc(doc: &str, indent: &str) -> String {
             )
         }
     }
+}
+
+/// Returns a doc comment as Markdown, without the headings and examples that follow its description.
+pub(crate) fn markdown(doc: &str) -> String {
+    let is_description = |line: &&str| !line.starts_with("# ") && !line.starts_with("```");
+    let description: Vec<&str> = doc.lines().take_while(is_description).collect();
+    plain(description.join("\n").trim())
 }
 
 fn lines(text: &str) -> Vec<&str> {
@@ -49,7 +56,7 @@ fn block(lines: &[&str], start: &str) -> String {
     text
 }
 
-/// Links read as the name of what they lead to.
+/// Replaces each rustdoc link with the name of its target.
 fn plain(doc: &str) -> String {
     let (mut text, mut rest) = (String::new(), doc);
     while let Some((before, (path, after))) = rest

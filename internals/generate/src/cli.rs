@@ -1,0 +1,258 @@
+//! The CLI reference, generated from the clap definitions.
+
+use clap::{Arg, ArgAction, Command};
+
+use crate::Output;
+use crate::markdown::{Page, escape, sentence};
+
+const SOURCE: &str = "the clap definitions in command-line/src";
+
+/// The commands that have a page of their own, with the name of their API.
+const APIS: [(&str, &str); 2] = [("maas", "MAAS"), ("palette", "Palette")];
+
+const EXIT_CODES: [(&str, &str); 4] = [
+    ("0", "The command succeeded."),
+    (
+        "1",
+        "The command failed completely or in part, or its arguments were invalid. Each error has a [code](error-codes.md).",
+    ),
+    (
+        "2",
+        "`plan --detailed-exitcode` found changes to apply, or an operation that is still in progress.",
+    ),
+    (
+        "130",
+        "Ctrl-C, SIGTERM or a closed terminal interrupted the command. The output lists what it had changed by then.",
+    ),
+];
+
+pub(crate) fn files() -> Result<Vec<Output>, String> {
+    let mut root = command_line::definitions().disable_help_subcommand(true);
+    root.build();
+    check_exit_codes(&root)?;
+    let mut files = vec![Output::new("docs/reference/cli.md", main_page(&root))];
+    for (name, api) in APIS {
+        let command = root
+            .find_subcommand(name)
+            .ok_or(format!("the CLI has no `{name}` command"))?;
+        files.push(Output::new(
+            format!("docs/reference/cli-{name}.md"),
+            api_page(command, api),
+        ));
+    }
+    Ok(files)
+}
+
+/// Fails if a help text mentions an exit code that the table lacks.
+fn check_exit_codes(command: &Command) -> Result<(), String> {
+    let help = text(command.get_after_help());
+    let (_, listed) = help.split_once("Exit codes:").unwrap_or_default();
+    let listed = listed.split("\n\n").next().unwrap_or_default();
+    let mut codes = listed.split(|it: char| !it.is_ascii_digit());
+    match codes.find(|code| !code.is_empty() && EXIT_CODES.iter().all(|(known, _)| known != code)) {
+        Some(code) => Err(format!(
+            "add exit code {code} of `{}` to internals/generate/src/cli.rs",
+            name(command)
+        )),
+        None => command.get_subcommands().try_for_each(check_exit_codes),
+    }
+}
+
+fn main_page(root: &Command) -> String {
+    let mut page = Page::new("CLI reference", SOURCE);
+    page.paragraph(
+        "This page lists the commands, options and exit codes of `palette-maas`. Run a command with `--help` to see the same \
+         information in a terminal. The commands that call the APIs directly are on separate pages for [MAAS](cli-maas.md) and \
+         [Palette](cli-palette.md). To configure URLs and API keys, see [Connect](../guide/connect.md).",
+    );
+    let row = |command: &Command| {
+        let (name, summary) = (command.get_name(), escape(&text(command.get_about())));
+        format!(
+            "\n| [`{name}`](#palette-maas-{name}) | {} |",
+            summary.replace('|', "\\|")
+        )
+    };
+    let rows: String = subcommands(root).map(row).collect();
+    page.block(&format!("| Command | Summary |\n|---|---|{rows}"));
+
+    page.heading(2, "Global options");
+    page.paragraph(
+        "Every command accepts these options, except `--version`, which replaces the command.",
+    );
+    let options = root.get_arguments().filter(|it| !it.is_hide_set());
+    page.list(&options.map(argument).collect::<Vec<_>>());
+
+    page.heading(2, "Exit codes");
+    let rows = EXIT_CODES.map(|(code, meaning)| format!("\n| {code} | {meaning} |"));
+    page.block(&format!("| Code | Meaning |\n|---|---|{}", rows.concat()));
+
+    for command in subcommands(root) {
+        match APIS.iter().find(|(name, _)| *name == command.get_name()) {
+            Some((name, api)) => {
+                page.heading(2, &format!("palette-maas {name}"));
+                page.paragraph(&format!(
+                    "Call the {api} API directly. See [CLI: {api} commands](cli-{name}.md)."
+                ));
+            }
+            None => section(&mut page, command, 2, &[]),
+        }
+    }
+    page.finish()
+}
+
+fn api_page(root: &Command, api: &str) -> String {
+    let mut page = Page::new(&format!("CLI: {api} commands"), SOURCE);
+    page.paragraph(&format!(
+        "Each subcommand of `{}` makes a {api} API call. For examples, see [Command line](../guide/command-line.md). Every \
+         subcommand accepts the following options, unless it lists its own option with the same name:",
+        name(root)
+    ));
+    // A few calls have an argument of their own with the name of a shared option, so an option counts as shared if most calls have it.
+    let calls: Vec<Vec<String>> = calls(root).into_iter().map(arguments).collect();
+    let mut common = calls.first().cloned().unwrap_or_default();
+    common.retain(|option| {
+        calls.iter().filter(|call| call.contains(option)).count() > calls.len() / 2
+    });
+    page.list(&common);
+    let links = subcommands(root)
+        .map(|it| format!("[`{}`](#{})", it.get_name(), name(it).replace(' ', "-")));
+    page.paragraph(&format!(
+        "Subcommands: {}.",
+        links.collect::<Vec<_>>().join(", ")
+    ));
+    for command in subcommands(root) {
+        section(&mut page, command, 2, &common);
+    }
+    page.finish()
+}
+
+/// Returns the commands below `command` that have no subcommands.
+fn calls(command: &Command) -> Vec<&Command> {
+    match command.has_subcommands() {
+        true => subcommands(command).flat_map(calls).collect(),
+        false => vec![command],
+    }
+}
+
+/// Describes a command and its subcommands, except for the `common` options.
+fn section(page: &mut Page, command: &Command, level: usize, common: &[String]) {
+    page.heading(level, name(command));
+    let about = text(command.get_long_about().or(command.get_about()));
+    for paragraph in about.split("\n\n") {
+        page.paragraph(&sentence(&escape(paragraph)));
+    }
+    let aliases = quoted(command.get_visible_aliases());
+    if !aliases.is_empty() {
+        page.paragraph(&format!("Also available as {aliases}."));
+    }
+    if !command.has_subcommands() {
+        let usage = command.clone().render_usage().to_string();
+        page.code("text", &unindented(usage.trim_start_matches("Usage:")));
+    }
+    let mut own = arguments(command);
+    own.retain(|option| !common.contains(option));
+    page.list(&own);
+    for paragraph in text(command.get_after_help()).split("\n\n") {
+        match paragraph.split_once(':') {
+            Some((label @ ("Example" | "Examples"), commands)) => {
+                page.paragraph(&format!("{label}:"));
+                page.code("sh", &unindented(commands));
+            }
+            _ => page.paragraph(&escape(paragraph)),
+        }
+    }
+    for subcommand in subcommands(command) {
+        section(page, subcommand, level + 1, common);
+    }
+}
+
+/// Describes the positional arguments of a command, then its options, except for the global ones.
+fn arguments(command: &Command) -> Vec<String> {
+    let is_help = |it: &Arg| matches!(it.get_action(), ArgAction::Help | ArgAction::HelpShort);
+    let all = command.get_arguments();
+    let mut own: Vec<&Arg> = all
+        .filter(|it| !it.is_hide_set() && !it.is_global_set() && !is_help(it))
+        .collect();
+    own.sort_by_key(|it| !it.is_positional());
+    own.into_iter().map(argument).collect()
+}
+
+fn argument(argument: &Arg) -> String {
+    let short = argument
+        .get_short()
+        .filter(|_| argument.get_long().is_some());
+    let short = short.map(|short| format!("-{short}, ")).unwrap_or_default();
+    let help = text(argument.get_long_help().or(argument.get_help()));
+    // Some defaults are written into the help, in the style of clap's own.
+    let (help, default) = match help
+        .strip_suffix(']')
+        .and_then(|it| it.rsplit_once("[default: "))
+    {
+        Some((help, default)) => (help, escape(default)),
+        None => (&*help, String::new()),
+    };
+    let mut parts = vec![sentence(&escape(help))];
+    let mut add = |label: &str, value: String| {
+        if !value.is_empty() {
+            parts.push(format!("{label}: {value}."));
+        }
+    };
+    add("Default", default);
+    if argument.get_action().takes_values() {
+        let values = argument.get_possible_values();
+        let values = values
+            .iter()
+            .filter(|it| !it.is_hide_set() && !argument.is_hide_possible_values_set());
+        let values = values.map(|value| match value.get_help() {
+            Some(help) => format!("`{}` ({})", value.get_name(), escape(&help.to_string())),
+            None => format!("`{}`", value.get_name()),
+        });
+        add("Values", values.collect::<Vec<_>>().join(", "));
+        add(
+            "Default",
+            quoted(
+                argument
+                    .get_default_values()
+                    .iter()
+                    .filter_map(|it| it.to_str()),
+            ),
+        );
+    }
+    add(
+        "Environment variable",
+        quoted(argument.get_env().and_then(|it| it.to_str())),
+    );
+    if matches!(argument.get_action(), ArgAction::Append) && !argument.is_positional() {
+        parts.push("Repeatable.".to_owned());
+    }
+    match parts.join(" ").trim() {
+        "" => format!("`{short}{argument}`"),
+        description => format!("`{short}{argument}`: {description}"),
+    }
+}
+
+fn subcommands(command: &Command) -> impl Iterator<Item = &Command> {
+    command.get_subcommands().filter(|it| !it.is_hide_set())
+}
+
+/// Returns the words that run a command, such as `palette-maas pools scale`.
+fn name(command: &Command) -> &str {
+    command.get_bin_name().unwrap_or(command.get_name())
+}
+
+fn text(text: Option<&clap::builder::StyledStr>) -> String {
+    text.map(ToString::to_string).unwrap_or_default()
+}
+
+fn quoted<'a>(values: impl IntoIterator<Item = &'a str>) -> String {
+    let values = values.into_iter().map(|value| format!("`{value}`"));
+    values.collect::<Vec<_>>().join(", ")
+}
+
+fn unindented(text: &str) -> String {
+    text.trim()
+        .lines()
+        .map(str::trim)
+        .collect::<Vec<_>>()
+        .join("\n")
+}

@@ -1,0 +1,285 @@
+//! The reference pages of `cluster.yaml`, `pools.yaml` and `gateway.yaml`, generated from their JSON Schemas.
+
+use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument};
+use schemars::{Schema, schema_for};
+use serde_json::Value;
+
+use crate::markdown::{Page, sentence};
+use crate::{Output, field_support, prose};
+
+const SOURCE: &str = "lifecycle-core/src/spec and internals/generate/src/field_support.rs";
+
+const CLUSTER: &str = "\
+A cluster document describes one Kubernetes cluster. Its `managed_by` field selects the back end: [Palette](../guide/clusters.md) or \
+[Cluster API](../guide/cluster-api.md). For each back end, this page says whether a field is supported, and whether changing it on \
+a running cluster replaces nodes. `palette-maas plan` lists the nodes that a particular edit replaces.";
+
+const POOLS: &str = "\
+A machine pools document describes groups of MAAS machines that run the same image. The only back end is MAAS itself; see \
+[Machine pools](../guide/machine-pools.md). This page says whether changing a field replaces deployed machines. `palette-maas plan` \
+lists the machines that a particular edit replaces.";
+
+const GATEWAY: &str = "\
+A gateway document describes a Private Cloud Gateway, through which Palette reaches MAAS. The only back end is Palette; see \
+[Gateways](../guide/gateways.md). This page says when each field is used, and whether changing it on a running gateway replaces nodes. \
+The document never contains a secret: a field of type *secret source* names where to read one.";
+
+/// Returns list items that say which back ends support the field at a JSON pointer, and what a change replaces.
+type Support = fn(&str) -> Result<Vec<String>, String>;
+
+pub(crate) fn files() -> Result<Vec<Output>, String> {
+    Ok(vec![
+        file(
+            "cluster",
+            CLUSTER,
+            &schema_for!(ClusterDocument),
+            field_support::cluster,
+        )?,
+        file(
+            "pools",
+            POOLS,
+            &schema_for!(PoolsDocument),
+            field_support::pools,
+        )?,
+        file(
+            "gateway",
+            GATEWAY,
+            &schema_for!(GatewayDocument),
+            field_support::gateway,
+        )?,
+    ])
+}
+
+fn file(
+    kind: &str,
+    introduction: &str,
+    schema: &Schema,
+    support: Support,
+) -> Result<Output, String> {
+    let mut page = Page::new(&format!("{kind}.yaml reference"), SOURCE);
+    page.paragraph(introduction);
+    page.paragraph(&format!(
+        "To start a document, run `palette-maas init {kind}`. There is also a [commented example](../../examples/{kind}.yaml), and a \
+         [JSON Schema](../../lifecycle-core/schemas/{kind}-document.json) for editors. In the names below, `[]` stands for each item of \
+         a list. A required field of an optional object is required only if you set that object."
+    ));
+    let root = schema.as_value();
+    let mut writer = Writer {
+        page,
+        root,
+        support,
+    };
+    writer.page.heading(2, "Top-level fields");
+    writer.fields(root, "")?;
+    Ok(Output::new(
+        format!("docs/reference/{kind}.md"),
+        writer.page.finish(),
+    ))
+}
+
+struct Writer<'a> {
+    page: Page,
+    root: &'a Value,
+    support: Support,
+}
+
+impl<'a> Writer<'a> {
+    /// Describes the fields of an object: plain values before objects, and required fields before optional ones.
+    fn fields(&mut self, object: &'a Value, path: &str) -> Result<(), String> {
+        let required = object["required"].as_array();
+        let is_required =
+            |name: &str| required.is_some_and(|names| names.iter().any(|it| it == name));
+        let mut fields: Vec<_> = object["properties"]
+            .as_object()
+            .into_iter()
+            .flatten()
+            .collect();
+        fields.sort_by_key(|(name, schema)| {
+            (
+                self.nested(schema).is_some(),
+                !is_required(name),
+                name.as_str(),
+            )
+        });
+        for (name, schema) in fields {
+            self.field(schema, &format!("{path}/{name}"), is_required(name))?;
+        }
+        Ok(())
+    }
+
+    fn field(&mut self, schema: &'a Value, path: &str, is_required: bool) -> Result<(), String> {
+        let name = path[1..].replace("/*", "[]").replace('/', ".");
+        let (resolved, nested) = (self.resolved(schema), self.nested(schema));
+        let is_section = nested.is_some() && !name.contains('.');
+        self.page
+            .heading(if is_section { 2 } else { 3 }, &format!("`{name}`"));
+        let description = schema["description"]
+            .as_str()
+            .or(resolved["description"].as_str());
+        let description = description.ok_or_else(|| format!("{name} needs a doc comment"))?;
+        let description = prose::markdown(description);
+        let (description, explained_default) = split_default(&description);
+        self.page.block(description);
+
+        let mut facts = vec![format!(
+            "**Type:** {}",
+            self.type_name(schema)
+                .ok_or_else(|| format!("cannot describe the type of {name}"))?
+        )];
+        let default = match &schema["default"] {
+            Value::Null => "not set".to_owned(),
+            Value::Object(_) if nested.is_some() => "the defaults of its fields".to_owned(),
+            Value::String(text) if !text.is_empty() => format!("`{text}`"),
+            value => format!("`{value}`"),
+        };
+        facts.push(match explained_default {
+            _ if is_required => "**Required**".to_owned(),
+            None | Some("none") => format!("**Default:** {default}"),
+            Some(text)
+                if text
+                    .trim_start_matches('`')
+                    .starts_with(default.trim_matches('`')) =>
+            {
+                format!("**Default:** {text}")
+            }
+            Some(text) => format!("**Default:** {default} ({text})"),
+        });
+        if nested.is_none() {
+            facts.extend((self.support)(path)?);
+        }
+        self.page.list(&facts);
+        self.choices(resolved);
+
+        if let Some((object, suffix)) = nested {
+            return self.fields(object, &format!("{path}{suffix}"));
+        }
+        // A choice such as `{custom: {max_surge: 1}}` has fields of its own.
+        for (name, object) in choices(resolved).filter_map(tagged) {
+            self.fields(object, &format!("{path}/{name}"))?;
+        }
+        Ok(())
+    }
+
+    /// Lists the values that a field accepts, with their meanings.
+    fn choices(&mut self, schema: &Value) {
+        let row = |choice: &Value| {
+            let value = match tagged(choice) {
+                Some((name, _)) => format!("{{{name}: …}}"),
+                None => choice["const"].as_str()?.to_owned(),
+            };
+            let meaning = prose::markdown(choice["description"].as_str()?);
+            let meaning = meaning.split_whitespace().collect::<Vec<_>>().join(" ");
+            Some(format!("\n| `{value}` | {} |", sentence(&meaning)))
+        };
+        let rows: String = choices(schema).filter_map(row).collect();
+        if !rows.is_empty() {
+            self.page
+                .block(&format!("| Value | Meaning |\n|---|---|{rows}"));
+        }
+    }
+
+    /// Returns the name of the definition that a schema refers to, also if the schema is optional.
+    fn reference(schema: &Value) -> Option<&str> {
+        let reference = schema["$ref"]
+            .as_str()
+            .or(schema["anyOf"][0]["$ref"].as_str());
+        reference?.strip_prefix("#/$defs/")
+    }
+
+    fn resolved(&self, schema: &'a Value) -> &'a Value {
+        Self::reference(schema).map_or(schema, |name| &self.root["$defs"][name])
+    }
+
+    /// Returns the object that a field holds, alone or in a list, and what its fields add to the JSON pointer.
+    fn nested(&self, schema: &'a Value) -> Option<(&'a Value, &'static str)> {
+        let schema = self.resolved(schema);
+        let candidates = [(schema, ""), (self.resolved(&schema["items"]), "/*")];
+        candidates
+            .into_iter()
+            .find(|(object, _)| object["properties"].is_object())
+    }
+
+    fn type_name(&self, schema: &'a Value) -> Option<String> {
+        let named = match Self::reference(schema) {
+            Some("Pct") => Some("integer, or a percentage such as `20%`"),
+            Some("Schedule") => Some("cron schedule, such as `0 3 * * 0`"),
+            Some("SecretSource") => Some("secret source"),
+            Some("Version") => Some("version string, such as `\"1.33.4\"`"),
+            _ => None,
+        };
+        let schema = self.resolved(schema);
+        if let Some(name) =
+            named.or_else(|| choices(schema).next().map(|_| "one of the values below"))
+        {
+            return Some(name.to_owned());
+        }
+        Some(
+            match schema["type"].as_str().or(schema["type"][0].as_str())? {
+                "array" if self.nested(schema).is_some() => "list of objects".to_owned(),
+                "array" => format!(
+                    "list of {}s",
+                    self.resolved(&schema["items"])["type"].as_str()?
+                ),
+                "object" if schema["properties"].is_null() => {
+                    format!(
+                        "map of {}s",
+                        schema["additionalProperties"]["type"].as_str()?
+                    )
+                }
+                "integer" => match (schema["minimum"].as_u64(), schema["maximum"].as_u64()) {
+                    (Some(minimum), Some(maximum)) if minimum < maximum => {
+                        format!("integer from {minimum} to {maximum}")
+                    }
+                    (Some(minimum @ 1..), None) => format!("integer, at least {minimum}"),
+                    _ => "integer".to_owned(),
+                },
+                other => other.to_owned(),
+            },
+        )
+    }
+}
+
+/// Splits a final sentence such as "Default: no limit." off a description.
+fn split_default(description: &str) -> (&str, Option<&str>) {
+    let split = description.rsplit_once("Default:");
+    let split = split
+        .and_then(|(text, default)| Some((text.trim_end(), default.trim().strip_suffix('.')?)));
+    match split {
+        Some((text, default)) if !default.contains(". ") && !default.contains(".\n") => {
+            (text, Some(default))
+        }
+        _ => (description, None),
+    }
+}
+
+fn choices(schema: &Value) -> impl Iterator<Item = &Value> {
+    schema["oneOf"].as_array().into_iter().flatten()
+}
+
+/// Returns the key and the value's schema of a choice that is written as `{key: value}`.
+fn tagged(choice: &Value) -> Option<(&String, &Value)> {
+    choice["properties"].as_object()?.iter().next()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn new_field_without_support_information_fails_generation() {
+        let schema =
+            json!({"properties": {"novelty": {"type": "string", "description": "A new field."}}});
+        let schema = Schema::try_from(schema).unwrap();
+        let all: [Support; 3] = [
+            field_support::cluster,
+            field_support::pools,
+            field_support::gateway,
+        ];
+        for support in all {
+            let error = file("kind", "", &schema, support).err().unwrap();
+            assert!(error.contains("/novelty"), "{error}");
+        }
+    }
+}
