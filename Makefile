@@ -1,39 +1,43 @@
-# Thin on purpose: each target is one command that can also be typed.
+# The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api generate test lint rust rust-quick rust-long python node docs live prove bench packages image licences clean
+.PHONY: help demo cluster-api generate test lint rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
 
-# Clippy is the compiler with more lints: what it builds is linted and can be run, so that `make test` compiles everything once.
+# Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 lint rust-quick rust-long python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
 lint rust-quick rust-long python node docs: export CLIPPY_ARGS = -Dwarnings
-# With large pages of memory the compiler takes a tenth less time.
+# Huge pages make the compiler about 10% faster.
 ifneq ($(wildcard /sys/kernel/mm/transparent_hugepage),)
 export MALLOC_CONF ?= thp:always,metadata_thp:always
 endif
 
-help: ## This list.
+programs = $(or $(CARGO_TARGET_DIR),target)/debug
+
+help: ## List these targets.
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t12
 
-demo: ## Plan, create, roll and delete a cluster on simulated servers. Needs only a Rust toolchain.
+demo: ## Plan, create, upgrade and delete a cluster on the simulator. Needs only Rust.
 	@CARGO_INCREMENTAL=0 cargo run --quiet --locked -p examples --bin cluster-lifecycle
 
-test: lint ## Everything that CI runs, the languages side by side.
-	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust python node docs
+test: lint ## Run everything that CI runs.
+	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust python node docs manual
 
-generate: ## Writes everything that is generated: schemas, types, tables, expected decisions.
-	@cargo run --quiet --locked -p generate
+generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
+	@cargo build --quiet --locked -p generate -p command-line
+	@$(programs)/generate
+	@$(or $(PYTHON),python3) -B internals/manual/capture.py --binary $(programs)/palette-maas
 
-lint: ## Format and lints.
+lint: ## Check formatting and run Clippy.
 	cargo fmt --all --check
 	bash tests/compile.sh
 
 cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace
-# These never wait for a clock, and take minutes: they get the processors whenever the others wait.
+# These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.
 long = every_edit:: several_programs::
 
-rust: rust-quick rust-long ## The Rust tests, and whether what is generated is current.
+rust: rust-quick rust-long ## Run the Rust tests, and check that the generated files are up to date.
 
-# A third of their time tests wait for simulated servers.
+# Tests spend a third of their time waiting for the simulator, so run two per core.
 rust-quick: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 rust-quick: lint
 	$(cargo_test) --tests -- $(long:%=--skip %)
@@ -42,22 +46,22 @@ rust-long: lint
 	nice -n 5 $(cargo_test) --test it -- $(long)
 	nice -n 5 tests/targets.sh
 
-python: ## pytest, the examples, mypy, stubtest and pyright.
+python: ## Run pytest, the Python examples, mypy, stubtest and pyright.
 	bash bindings-python/test.sh
 
-node: ## node:test, vitest, jest, the examples and tsc.
+node: ## Run node:test, vitest, jest, the Node.js examples and tsc.
 	bash bindings-node/test.sh
 
-bench: ## Figures beside their targets: the engine, Python and Node against Rust, the MAAS clients against python-libmaas.
+bench: ## Run the benchmarks and compare the results with their targets.
 	cargo bench --locked -p lifecycle-core --bench engine --bench search
 	cargo bench --locked -p lifecycle-driver --bench pools
 	bash tests/bench.sh
 
-# A program whose variables are set in part says itself what is missing.
+# If only some of the variables are set, the program runs and reports which are missing.
 maas = $(or $(MAAS_URL),$(MAAS_API_URL),$(MAAS_API_KEY),$(ARGS))
 palette = $(or $(PALETTE_URL),$(SPECTROCLOUD_HOST),$(PALETTE_API_KEY),$(SPECTROCLOUD_APIKEY),$(PALETTE_ARGS))
 
-live: ## The main calls against your MAAS and your Palette; ARGS="--machine NAME" and PALETTE_ARGS="--cluster NAME" let it use these.
+live: ## Test against your own MAAS and Palette. To allow changes, set ARGS="--machine NAME" or PALETTE_ARGS="--cluster NAME".
 	@$(if $(maas)$(palette),,echo 'Set MAAS_URL and MAAS_API_KEY, or PALETTE_URL and PALETTE_API_KEY, or all of them' >&2; exit 2;) \
 	failed=0; \
 	$(if $(maas),cargo run --quiet --locked -p examples --bin maas-live -- $(ARGS) || failed=1;) \
@@ -65,7 +69,7 @@ live: ## The main calls against your MAAS and your Palette; ARGS="--machine NAME
 	exit $$failed
 
 prove: export PROVE = 1
-prove: ## The engine's searches, random fleets and growth, a hundred clusters at once, machine pools in a hundred storms, a month of broken servers, every edit of every field, fifty lives of clusters with several programs, another client on the simulated region, the page of a plan in a browser.
+prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, python-libmaas compatibility and a browser check.
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden::
 	cargo test --locked --release -p lifecycle-core --test growth -- --nocapture
 	cargo test --locked --release -p testbed --test it soak::
@@ -74,23 +78,29 @@ prove: ## The engine's searches, random fleets and growth, a hundred clusters at
 	bash tests/libmaas.sh
 	bash tests/page.sh
 
-cluster-api: ## Clusters through Cluster API's real controllers. Needs Go 1.25 or newer; building them takes 11 minutes of processor time once.
+cluster-api: ## Test against Cluster API's real controllers. Needs Go 1.25 or later; the first build takes 11 minutes of CPU time.
 	tests/management-cluster/management-cluster build
 	cargo test --locked -p lifecycle-driver --test it -- --ignored --nocapture cluster_api
 
-docs: lint ## The examples in the documentation of the crates, and its pages without warnings, in target/doc.
+docs: lint ## Run the Rust doctests, and build the rustdoc pages in target/doc.
 	RUSTDOC=tests/rustdoc.sh nice -n 5 $(cargo_test) --doc
 
-packages: ## Everything that is published, for this machine: packed, installed, run, and measured, in target/packages. PLATFORM=linux-arm64 packs for another one.
+manual: lint ## Check the links in the Markdown files and the command output in the manual.
+	bash internals/manual/test.sh
+
+site: ## Build the documentation site in target/site. Needs Python 3.11 or later, Node.js and Rust.
+	bash internals/manual/site.sh
+
+packages: ## Build, install and test the release packages in target/packages. Set PLATFORM=linux-arm64 to cross-build.
 	bash tests/packages.sh
 
-image: ## A container image of the command, in target/packages/palette-maas-image.tar. PLATFORM=linux-arm64 is for the other processor.
+image: ## Build the container image in target/packages/palette-maas-image.tar. Set PLATFORM=linux-arm64 to cross-build.
 	bash tests/packages/image.sh
 
-licences: ## THIRD-PARTY.txt anew: the licences of all libraries in the packages, on every platform. Takes minutes.
+licences: ## Regenerate THIRD-PARTY.txt, which has the licences of all bundled libraries. Takes several minutes.
 	@cargo about --version >/dev/null 2>&1 || { echo 'cargo-about is missing: cargo install --locked cargo-about --features cli' >&2; exit 2; }
 	cargo about generate --offline --locked --workspace --manifest-path Cargo.toml --config tests/packages/licences.toml --output-file THIRD-PARTY.txt tests/packages/licences.hbs
 	sed -i 's/[[:blank:]]*$$//' THIRD-PARTY.txt
 
-clean: ## Removes what the targets made.
+clean: ## Remove target/ and .venv/.
 	rm -rf target .venv

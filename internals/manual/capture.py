@@ -104,7 +104,8 @@ def main() -> int:
             print(f"{time.monotonic() - started:5.1f} s  {os.path.relpath(page)}", flush=True)
         return not errors
 
-    # The commands spend most of their time waiting for the clock.
+    # Start the slowest pages first. They spend most of their time waiting for the clock, so run several per core.
+    pages.sort(key=lambda page: page.read_text(encoding="utf-8").count("--yes"), reverse=True)
     with ThreadPoolExecutor(max_workers=3 * (os.cpu_count() or 1)) as pool:
         return 0 if all(list(pool.map(succeeds, pages))) else 1
 

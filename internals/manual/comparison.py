@@ -16,17 +16,20 @@ _MASKS = [
     (re.compile(r"(?<=\S) +"), " "),
 ]
 
+# Progress lines, and YAML lists of the machines that concurrent requests allocated.
+_UNORDERED = re.compile(r"TIME .*| *- node\d+")
+
 
 def comparable(output: list[str]) -> list[str]:
-    """Masks times, durations and temporary paths, and sorts each run of progress lines, which concurrent tasks print."""
+    """Masks times, durations and temporary paths, and sorts each run of lines whose order depends on concurrent tasks."""
     lines: list[str] = []
-    progress: list[str] = []
+    unordered: list[str] = []
     for line in output:
         for pattern, mask in _MASKS:
             line = pattern.sub(mask, line)
-        if line.startswith("TIME "):
-            progress.append(line)
+        if _UNORDERED.fullmatch(line):
+            unordered.append(line)
         else:
-            lines += [*sorted(progress), line]
-            progress = []
-    return lines + sorted(progress)
+            lines += [*sorted(unordered), line]
+            unordered = []
+    return lines + sorted(unordered)

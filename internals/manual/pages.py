@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -43,6 +44,13 @@ class Fence:
 def manual() -> list[Path]:
     """Returns the READMEs and every page under docs/."""
     return [*(ROOT / name for name in READMES), *sorted((ROOT / "docs").rglob("*.md"))]
+
+
+def repository_files() -> list[Path]:
+    """Returns the files that Git tracks, and the new files that it does not ignore."""
+    command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
+    names = subprocess.run(command, cwd=ROOT, check=True, capture_output=True, text=True).stdout.split("\0")
+    return sorted(ROOT / name for name in names if (ROOT / name).is_file())
 
 
 def fences(lines: list[str]) -> list[Fence]:
