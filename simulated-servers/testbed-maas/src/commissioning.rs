@@ -209,6 +209,16 @@ impl State {
         }
     }
 
+    /// Powers a machine off after its tests. A deployed machine stays on for a moment, and MAAS learns later that it is off.
+    fn shut_down_after_tests(&mut self, at: usize) {
+        let node = &self.nodes[at];
+        if node.previous == Status::Deployed && !node.skipped.power {
+            self.end_test_system(at);
+        } else {
+            self.shut_down(at);
+        }
+    }
+
     /// Lays the disks out as commissioning does.
     pub(crate) fn restore_storage(&mut self, at: usize) {
         let name = self.setting_text("default_storage_layout");
@@ -268,7 +278,7 @@ impl State {
             self.event(at, Level::Error, "Failed testing", "", None);
             self.set_status(at, Status::FailedTesting);
             // It starts from the network, where nothing is to be done.
-            self.shut_down(at);
+            self.shut_down_after_tests(at);
             return;
         }
         let next = match self.nodes[at].previous {
@@ -280,7 +290,7 @@ impl State {
         };
         self.set_status(at, next);
         if matches!(next, Status::Ready | Status::New) || !self.nodes[at].was_on {
-            self.shut_down(at);
+            self.shut_down_after_tests(at);
         }
     }
 

@@ -507,14 +507,13 @@ impl Region {
         })
     }
 
-    /// Switches a machine's power at once, as a hand on its button would.
+    /// Powers a machine on or off with its power button. MAAS shows the new state after it has queried the BMC: see [`Region::query_power`].
     ///
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn set_power(&self, system_id: &str, on: bool) -> Result<MachineSummary, RegionError> {
         self.on_machine(system_id, |state, at| {
-            state.nodes[at].set("power_state", if on { "on" } else { "off" });
-            state.switched(at, on);
+            state.set_power_out_of_band(at, on);
             Ok(state.summary(&state.nodes[at]))
         })
     }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Map, Value};
 
+use super::MachineChange;
 use super::event::Level;
 use super::image::Image;
 use super::network::Mode;
@@ -18,7 +19,6 @@ use super::script_run::{
 use super::state::{Act, State};
 use super::status::Status;
 use super::storage::issues::Installation;
-use super::{MachineChange, power_type};
 
 /// What a deployment installs.
 #[derive(Clone, Debug, Default)]
@@ -513,14 +513,10 @@ impl State {
                 self.set_power(at, true);
                 self.wipe_disks(at);
             }
-            Act::PowerOff => {
-                let was_on = self.nodes[at].is_on();
-                self.set_power(at, false);
-                let node = &mut self.nodes[at];
-                if was_on && !node.is_on() && !node.status().needs_addresses() {
-                    node.network.release();
-                }
-            }
+            Act::PowerOff => self.set_power(at, false),
+            Act::PowerQueried if self.nodes[at].quirk == Quirk::NoRack => {}
+            Act::PowerQueried => self.query_power(at),
+            Act::TestSystemOff => self.test_system_off(at),
             Act::BootsFromDisk => self.nodes[at].set("netboot", false),
             Act::HardwareSynced => {
                 self.nodes[at].find_disks(&mut self.sequences);
@@ -545,18 +541,6 @@ impl State {
                 self.remember_hardware(node);
             }
         }
-    }
-
-    /// What MAAS knows of the power: nothing where nobody can be asked.
-    pub(crate) fn set_power(&mut self, at: usize, is_on: bool) {
-        let is_known = power_type::is_queryable(self.nodes[at].text("power_type"));
-        let state = match is_on {
-            _ if !is_known => "unknown",
-            true => "on",
-            false => "off",
-        };
-        self.nodes[at].set("power_state", state);
-        self.switched(at, is_on);
     }
 
     /// The region's own doing: nobody has left anything over.

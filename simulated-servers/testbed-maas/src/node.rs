@@ -10,6 +10,7 @@ use super::hardware::HardwareDisk;
 use super::network::Network;
 use super::node_device::PciDevice;
 use super::oauth::User;
+use super::power::Bmc;
 use super::script_run::ScriptSet;
 use super::status::Status;
 use super::storage::{Storage, StorageView};
@@ -104,6 +105,7 @@ pub(crate) struct Node {
     pub(crate) devices: Vec<PciDevice>,
     pub(crate) agent_name: String,
     pub(crate) power_parameters: Value,
+    pub(crate) bmc: Bmc,
     pub(crate) quirk: Quirk,
     /// Counts status changes; a timer of an earlier stay is void.
     pub(crate) stay: u64,
@@ -218,8 +220,14 @@ impl Node {
         user.admin || self.owner().is_none_or(|owner| owner == user.name)
     }
 
+    /// Whether the power state that MAAS stores is `on`.
     pub(crate) fn is_on(&self) -> bool {
         self.text("power_state") == "on"
+    }
+
+    /// Whether the hardware is on, whatever MAAS stores.
+    pub(crate) fn has_power(&self) -> bool {
+        self.bmc.unreported.unwrap_or_else(|| self.is_on())
     }
 
     pub(crate) fn storage_view(&self) -> StorageView<'_> {

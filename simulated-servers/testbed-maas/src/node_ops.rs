@@ -75,6 +75,7 @@ pub(crate) fn query_power_state(state: &mut State, _call: &Call, at: usize) -> A
     if state.nodes[at].quirk == Quirk::NoRack {
         return Err(Reply::error(503, &unreachable(state, at)));
     }
+    state.query_power(at);
     if is_manual(state, at) {
         state.nodes[at].set("power_state", "unknown");
     }

@@ -1,10 +1,12 @@
-//! Machines that are switched on and off, and systems that lose their power by it: MAAS 3.7.3 has it cut in more cases than one would think
-//! (`models/node.py` and `drivers/power` of its source).
+//! Machine power, as MAAS 3.7.3 handles it (`models/node.py`, `rpc/nodes.py` and `drivers/power` in its source).
+//!
+//! MAAS stores a power state for each machine. The stored state is stale after a change that MAAS did not make, until it queries the BMC again.
 
 use std::time::Duration;
 
 use super::node::Quirk;
-use super::state::State;
+use super::power_type;
+use super::state::{Act, State};
 use crate::{Region, RegionError};
 
 /// Stands beside the answer to a request by which the system of a deployed machine lost its power, as an extension: the machine's host name.
@@ -19,12 +21,23 @@ const RESTARTS: [&str; 11] = [
     "amt", "apc", "dli", "eaton", "hmc", "ipmi", "msftocs", "mscm", "openbmc", "raritan", "redfish",
 ];
 
+/// What the BMC of a machine would report, where that can differ from the state that MAAS stores.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Bmc {
+    /// The actual power state, if it has changed since MAAS last queried it.
+    pub(crate) unreported: Option<bool>,
+    /// When MAAS last queried it, in simulated microseconds.
+    queried: i64,
+    /// Whether the ephemeral test system has finished and is about to power off.
+    is_shutting_down: bool,
+}
+
 impl State {
     /// A request has a machine switched off, or off and on again: if its system runs, that loses its power.
     pub(crate) fn cut_power(&mut self, at: usize) {
         let node = &self.nodes[at];
         let is_switched = !matches!(node.quirk, Quirk::NoRack | Quirk::PowerFails);
-        if is_switched && node.is_deployed() && node.is_on() {
+        if is_switched && node.is_deployed() && node.has_power() {
             self.power_cut = Some(PowerCut(node.hostname().to_owned()));
         }
     }
@@ -43,8 +56,73 @@ impl State {
         }
     }
 
-    /// What follows from a machine's being switched on or off.
-    pub(crate) fn switched(&mut self, at: usize, is_on: bool) {
+    /// Powers a machine on or off through MAAS, which stores the new state at once.
+    pub(crate) fn set_power(&mut self, at: usize, is_on: bool) {
+        self.store_power(at, is_on);
+        self.switched(at, is_on);
+    }
+
+    /// Powers a machine on or off without MAAS, which learns of it at its next periodic query.
+    pub(crate) fn set_power_out_of_band(&mut self, at: usize, is_on: bool) {
+        let bmc = &mut self.nodes[at].bmc;
+        bmc.unreported = Some(is_on);
+        let since_query = self.now.saturating_sub(bmc.queried);
+        self.switched(at, is_on);
+        match i64::try_from(self.timings.power_query.as_micros()) {
+            Ok(0) => self.query_power(at),
+            Ok(interval) => {
+                let wait = interval - since_query.rem_euclid(interval);
+                let wait = Duration::from_micros(wait.unsigned_abs());
+                self.schedule(at, wait, Act::PowerQueried);
+            }
+            // The interval is longer than any simulation.
+            Err(_) => {}
+        }
+    }
+
+    /// Queries the BMC and stores the result.
+    pub(crate) fn query_power(&mut self, at: usize) {
+        let node = &self.nodes[at];
+        let is_queryable = power_type::is_queryable(node.text("power_type"));
+        match node.bmc.unreported.filter(|_| is_queryable) {
+            Some(is_on) => self.store_power(at, is_on),
+            None => self.nodes[at].bmc.queried = self.now,
+        }
+    }
+
+    /// Stores a power state. MAAS releases the automatic addresses of a machine that goes off in a status that does not need them
+    /// (`release_auto_ips` in `models/signals/nodes.py`).
+    fn store_power(&mut self, at: usize, is_on: bool) {
+        let node = &mut self.nodes[at];
+        let was_on = node.is_on();
+        let state = match is_on {
+            _ if !power_type::is_queryable(node.text("power_type")) => "unknown",
+            true => "on",
+            false => "off",
+        };
+        node.set("power_state", state);
+        (node.bmc.unreported, node.bmc.queried) = (None, self.now);
+        if was_on && !node.is_on() && !node.status().needs_addresses() {
+            node.network.release();
+        }
+    }
+
+    /// Has the ephemeral test system power itself off shortly after it has reported its results (`compose_preseed.py`).
+    pub(crate) fn end_test_system(&mut self, at: usize) {
+        self.nodes[at].bmc.is_shutting_down = true;
+        self.schedule(at, self.timings.test_shutdown, Act::TestSystemOff);
+    }
+
+    /// The test system powers off, unless the machine has been power-cycled since.
+    pub(crate) fn test_system_off(&mut self, at: usize) {
+        if self.nodes[at].bmc.is_shutting_down {
+            self.set_power_out_of_band(at, false);
+        }
+    }
+
+    /// Records that the hardware has powered on or off.
+    fn switched(&mut self, at: usize, is_on: bool) {
+        self.nodes[at].bmc.is_shutting_down = false;
         let node = &self.nodes[at];
         let lasts = self.slow_starts.get(node.hostname()).copied();
         if node.is_deployed() {
@@ -59,12 +137,25 @@ impl State {
 }
 
 impl Region {
-    /// Shuts the system of the machine with this host name down from inside, as `ssh … poweroff` does. MAAS has no part in it, so that no power is cut.
+    /// Shuts a machine down from inside, as `ssh … poweroff` does. This does not count as a power cut.
+    ///
+    /// MAAS shows the machine as on until it queries the BMC: within five minutes, or when a client calls `query_power_state`.
     ///
     /// # Errors
-    /// [`RegionError`] if no machine has this name.
+    /// [`RegionError`] if no machine has this hostname.
     pub fn shut_down(&self, hostname: &str) -> Result<(), RegionError> {
-        self.on_machine_named(hostname, |state, at| state.set_power(at, false))
+        self.on_machine_named(hostname, |state, at| state.set_power_out_of_band(at, false))
+    }
+
+    /// Makes MAAS query the BMC of a machine now, so that its stored power state is current.
+    ///
+    /// # Errors
+    /// [`RegionError`] if no machine has this system ID.
+    pub fn query_power(&self, system_id: &str) -> Result<(), RegionError> {
+        self.on_machine(system_id, |state, at| {
+            state.query_power(at);
+            Ok(())
+        })
     }
 
     /// Lets the system of the machine with this host name take so long to start, whenever it is switched on from now on.

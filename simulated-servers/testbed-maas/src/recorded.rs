@@ -9,6 +9,7 @@ use super::network::{self, Card, Discovered, Interface, Link, Mode, Network};
 use super::node::{Kind, Node, Quirk};
 use super::node_device::PciDevice;
 use super::node_view::is_derived;
+use super::power::Bmc;
 use super::state::items;
 use super::status::Status;
 use super::storage::{
@@ -272,6 +273,7 @@ pub(crate) fn node(json: Map<String, Value>) -> Node {
             Some(_) => Status::Commissioning,
         },
         was_on: false,
+        bmc: Bmc::default(),
         skipped: super::commissioning::Skip::default(),
         is_dynamic: false,
         vm_hosts: Vec::new(),

@@ -246,6 +246,7 @@ fn handle(
         user,
     };
     let short = template.strip_prefix(BASE).unwrap_or(template);
+    version::check_removed(state, &call, short)?;
     let reply = dispatch(state, &call, short, method, op.as_deref())?;
     finish(reply, &call)
 }

@@ -35,6 +35,10 @@ pub(crate) enum Act {
     PowerOn,
     PowerOff,
     PowerFailed,
+    /// MAAS queries the BMC, as it does periodically.
+    PowerQueried,
+    /// The ephemeral test system powers itself off.
+    TestSystemOff,
     AddressesAssigned,
     CommissioningEnds,
     TestingEnds,
@@ -49,6 +53,13 @@ pub(crate) enum Act {
     RescueModeLeft,
     /// The node is gone.
     Removed,
+}
+
+impl Act {
+    /// Whether the timer still fires after the status of the machine has changed.
+    fn outlasts_status(self) -> bool {
+        matches!(self, Self::PowerQueried | Self::TestSystemOff)
+    }
 }
 
 /// So long MAAS waits for a machine to be released before it calls that failed.
@@ -104,6 +115,8 @@ pub(crate) struct State {
     pub(crate) slow_starts: HashMap<String, i64>,
     /// What the request that is being answered has done to a running system.
     pub(crate) power_cut: Option<PowerCut>,
+    /// Whether the region runs MAAS 4, which has no VM hosts.
+    pub(crate) is_maas_4: bool,
     /// By the host name of the machine.
     pub(crate) failing_tests: HashMap<String, Vec<FailingTest>>,
     pub(crate) rng: fastrand::Rng,
@@ -235,6 +248,7 @@ impl State {
             deploy_orders: HashMap::new(),
             slow_starts: HashMap::new(),
             power_cut: None,
+            is_maas_4: false,
             failing_tests: HashMap::new(),
             rng: fastrand::Rng::with_seed(beginning.seed),
             first_uris: HashSet::new(),
@@ -353,7 +367,7 @@ impl State {
     /// Lets `act` happen to a machine after `after`, unless its status changes before.
     pub(crate) fn schedule(&mut self, at: usize, after: Duration, act: Act) {
         // Switching the power needs no agent that reports.
-        let is_power = matches!(act, Act::PowerOn | Act::PowerOff);
+        let is_power = matches!(act, Act::PowerOn | Act::PowerOff | Act::PowerQueried);
         if is_power || self.nodes[at].quirk != Quirk::Frozen {
             self.set_timer(at, after, act);
         }
@@ -392,7 +406,7 @@ impl State {
             let timer = entry.remove();
             self.now = due;
             if let Some(at) = self.position(&timer.system_id)
-                && self.nodes[at].stay == timer.stay
+                && (self.nodes[at].stay == timer.stay || timer.act.outlasts_status())
             {
                 self.fire(at, timer.act);
             }

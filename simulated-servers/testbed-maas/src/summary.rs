@@ -48,7 +48,7 @@ pub struct MachineSummary {
     pub storage_mb: f64,
     /// The boot disk in bytes; 0 without one.
     pub boot_disk_bytes: u64,
-    /// `on`, `off`, `unknown` or `error`.
+    /// The actual power state: `on`, `off`, `unknown` or `error`. The state that the MAAS API shows can lag behind it.
     pub power_state: String,
     /// How often it was switched on.
     pub starts: u32,
@@ -170,7 +170,12 @@ impl State {
             memory_mib: whole("memory"),
             storage_mb: node.storage.megabytes(),
             boot_disk_bytes: node.storage.boot_disk().map_or(0, |disk| disk.size),
-            power_state: node.text("power_state").to_owned(),
+            power_state: match node.bmc.unreported {
+                Some(true) => "on",
+                Some(false) => "off",
+                None => node.text("power_state"),
+            }
+            .to_owned(),
             starts: node.starts,
             started_ms: node.started.div_euclid(1000),
             ip_addresses: node

@@ -33,6 +33,10 @@ pub struct Timings {
     pub disk_boot: Duration,
     /// From the end of commissioning or testing to when a free machine is off; [`Duration::MAX`] means that it stays on.
     pub shutdown: Duration,
+    /// Time from the end of a deployed machine's tests until the test system powers it off.
+    pub test_shutdown: Duration,
+    /// Interval at which MAAS queries each BMC. The stored power state lags by up to this time after a change that MAAS did not make.
+    pub power_query: Duration,
     /// The largest deviation from a median as a part of it, from 0 (always the median) to 1.
     pub spread: f64,
     /// Whether rack controllers do their work. Without them VM hosts cannot be asked, and commissioning finds no hardware in machines that clients add.
@@ -56,6 +60,8 @@ impl Timings {
             rescue_exit: Duration::from_millis(300),
             disk_boot: Duration::ZERO,
             shutdown: Duration::ZERO,
+            test_shutdown: Duration::ZERO,
+            power_query: Duration::ZERO,
             spread: 0.0,
             has_racks: false,
         }
@@ -76,6 +82,8 @@ impl Default for Timings {
             rescue_exit: Duration::from_secs(60),
             disk_boot: Duration::ZERO,
             shutdown: Duration::ZERO,
+            test_shutdown: Duration::from_secs(20),
+            power_query: Duration::from_secs(300),
             spread: 0.1,
             has_racks: true,
         }

@@ -8,14 +8,47 @@ use super::call::Call;
 use super::reply::{API_HASH, Answer, Reply};
 use super::route::ENDPOINTS;
 use super::state::State;
+use crate::Region;
 
 static VERSION: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../inventory/version.json")).unwrap_or_default()
 });
 
 /// `GET version/`
-pub(crate) fn read(_state: &State, _call: &Call) -> Answer {
-    Ok(Reply::public_json(&*VERSION))
+pub(crate) fn read(state: &State, _call: &Call) -> Answer {
+    let mut version = VERSION.clone();
+    if state.is_maas_4 {
+        version["version"] = "4.0.0".into();
+    }
+    Ok(Reply::public_json(&version))
+}
+
+/// Rejects what MAAS removes after 3.8 (`api/gone.py` and `api/machines.py` on its main branch). `path` is relative to the API root.
+pub(crate) fn check_removed(state: &State, call: &Call, path: &str) -> Result<(), Reply> {
+    const REMOVED: [&str; 4] = ["pods/", "vm-hosts/", "vm-clusters/", "virtual-machines/"];
+    if !state.is_maas_4 {
+        return Ok(());
+    }
+    if REMOVED.iter().any(|removed| path.starts_with(removed)) {
+        return Err(Reply::error(
+            410,
+            "VM host (KVM) support has been removed from MAAS.",
+        ));
+    }
+    for flag in ["install_kvm", "register_vmhost"] {
+        if call.flag(flag)? {
+            let message = format!("Support for {flag} allocation parameter has been removed.");
+            return Err(Reply::error(400, &message));
+        }
+    }
+    Ok(())
+}
+
+impl Region {
+    /// Makes the region behave like MAAS after 3.8 until it is reset: it reports version 4.0.0 and responds with 410 to requests for VM hosts.
+    pub fn upgrade_to_maas_4(&self) {
+        self.state().is_maas_4 = true;
+    }
 }
 
 /// `GET describe/`: every handler with its path and actions, without prose.

@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use serde_json::json;
+use testbed::Testbed;
 
 use crate::common::{Maas, http, start};
 
@@ -39,6 +40,7 @@ async fn a_request_says_whose_power_it_has_cut() {
         maas.put_json(&path, &power).await;
         for is_on in [false, true] {
             region.set_power(&id, is_on).unwrap();
+            region.query_power(&id).unwrap();
             let expected = (is_on && is_cut).then(|| "node03".to_owned());
             let told = format!("{kind}: {op} {form} while it is on: {is_on}");
             assert_eq!(act(op, form).await, expected, "{told}");
@@ -68,10 +70,70 @@ async fn a_system_is_shut_down_from_inside() {
     let body = json!({"on": false}).to_string();
     let answer = change.body(body).send().await.unwrap();
     assert_eq!(answer.status().as_u16(), 204);
-    let machine = maas.get(&format!("machines/{id}/")).await;
-    assert_eq!(machine["power_state"], "off");
+    let power = maas.get(&format!("machines/{id}/?op=query_power_state"));
+    assert_eq!(power.await["state"], "off");
     let history = http().get(format!("{control}/history")).send().await;
     let history: serde_json::Value = history.unwrap().json().await.unwrap();
     let mut history = history.as_array().unwrap().iter();
     assert!(history.all(|request| request["power_cut"].is_null()));
+}
+
+/// A deployed machine, and the path of its API resource.
+async fn deployed() -> (Testbed, Maas, String) {
+    let testbed = start().await;
+    let (maas, region) = (Maas::new(&testbed), testbed.region());
+    let id = region.machine_named("node03").unwrap().system_id;
+    region.allocate(&id, "admin", "").unwrap();
+    region.deploy(&id, "jammy").unwrap();
+    testbed.clock().advance(Duration::from_secs(3600)).await;
+    (testbed, maas, format!("machines/{id}/"))
+}
+
+/// MAAS queries each BMC every five minutes: `src/maasserver/rpc/nodes.py`.
+#[tokio::test]
+async fn stored_power_state_lags_until_the_next_query() {
+    let (testbed, maas, path) = deployed().await;
+    testbed.region().shut_down("node03").unwrap();
+    assert_eq!(maas.get(&path).await["power_state"], "on");
+    testbed.clock().advance(Duration::from_secs(300)).await;
+    assert_eq!(maas.get(&path).await["power_state"], "off");
+}
+
+/// See `src/maasserver/compose_preseed.py`, and `release_auto_ips` in `src/maasserver/models/signals/nodes.py`.
+#[tokio::test]
+async fn test_system_powers_off_after_it_has_reported() {
+    for (fails, status, addresses) in [(false, "Deployed", 1), (true, "Failed testing", 0)] {
+        let (testbed, maas, path) = deployed().await;
+        let (region, clock) = (testbed.region(), testbed.clock());
+        if fails {
+            region.fail_test("node03", "memtester", "bad bit", None);
+        }
+        maas.post_json(&format!("{path}?op=power_off"), "").await;
+        let tests = "testing_scripts=memtester";
+        maas.post_json(&format!("{path}?op=test"), tests).await;
+        while maas.get(&path).await["status_name"] == "Testing" {
+            clock.advance(Duration::from_secs(10)).await;
+        }
+        let query = format!("{path}?op=query_power_state");
+        assert_eq!(maas.get(&query).await["state"], "on");
+        clock.advance(Duration::from_secs(30)).await;
+        assert_eq!(maas.get(&path).await["power_state"], "on");
+        assert_eq!(maas.get(&query).await["state"], "off");
+        let machine = maas.get(&path).await;
+        assert_eq!(machine["status_name"], status);
+        assert_eq!(machine["ip_addresses"].as_array().unwrap().len(), addresses);
+    }
+}
+
+/// See `src/maasserver/api/gone.py` on MAAS's main branch.
+#[tokio::test]
+async fn maas_4_responds_with_410_for_vm_hosts() {
+    let testbed = start().await;
+    testbed.region().upgrade_to_maas_4();
+    let maas = Maas::new(&testbed);
+    assert_eq!(maas.get("version/").await["version"], "4.0.0");
+    for path in ["vm-hosts/", "pods/", "vm-clusters/", "virtual-machines/"] {
+        let response = maas.request(reqwest::Method::GET, path).send().await;
+        assert_eq!(response.unwrap().status(), 410, "{path}");
+    }
 }
