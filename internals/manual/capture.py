@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import difflib
 import os
+import signal
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -104,6 +105,8 @@ def main() -> int:
             print(f"{time.monotonic() - started:5.1f} s  {os.path.relpath(page)}", flush=True)
         return not errors
 
+    # As with Ctrl-C, let the running pages finish, so that they stop their simulators.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     # Start the slowest pages first. They spend most of their time waiting for the clock, so run several per core.
     pages.sort(key=lambda page: page.read_text(encoding="utf-8").count("--yes"), reverse=True)
     with ThreadPoolExecutor(max_workers=3 * (os.cpu_count() or 1)) as pool:
