@@ -2,7 +2,7 @@
 
 import { extraAuthorities } from './authorities.js';
 import { open, stringify } from './call.js';
-import { Calls } from './calls.js';
+import { Calls, type Secret } from './calls.js';
 import { decided } from './decisive.js';
 import { invalidInput, PaletteMaasError } from './error.js';
 import { environment, NativeClient } from './native.js';
@@ -20,7 +20,7 @@ export interface ClientOptions extends Settings {
   /** The server's URL. */
   url?: string;
   /** The API key. It is never printed. */
-  apiKey?: string;
+  apiKey?: string | Secret;
   /** The clock of waiters: a testbed's, so that they wait in simulated time. */
   clock?: SimulatedClock | undefined;
 }

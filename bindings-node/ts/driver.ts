@@ -2,7 +2,8 @@
 
 import './external.js';
 
-import { readFile } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 
@@ -63,9 +64,13 @@ export function parsed<Document extends object>(
   return read;
 }
 
+const MAX_FILE_BYTES = 32 * 1024 * 1024;
+
 /** @internal The text of a file, in the encodings in which editors save documents. */
 export async function textOf(path: string | URL): Promise<string> {
-  return open(documentText(await readFile(path), String(path))) as string;
+  // `end` is inclusive. One byte more than the limit lets the native code report an oversized file.
+  const content = await buffer(createReadStream(path, { end: MAX_FILE_BYTES }));
+  return open(documentText(content, String(path))) as string;
 }
 
 /** @internal */

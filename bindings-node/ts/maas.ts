@@ -1,5 +1,6 @@
 /** Typed client for the Canonical MAAS API 2.0. */
 
+import type { Secret } from './calls.js';
 import './external.js';
 
 import type { CallOptions } from './call.js';
@@ -36,7 +37,7 @@ export interface AnyCall {
  */
 export class Client extends ClientCalls {
   constructor(options?: ClientOptions);
-  constructor(url: string | URL, apiKey: string, options?: ClientOptions);
+  constructor(url: string | URL, apiKey: string | Secret, options?: ClientOptions);
   /** A client without a key, which can do little else than `logIn`. */
   constructor(url: string | URL);
   /** @internal */

@@ -1,5 +1,6 @@
 /** Typed client for the Spectro Cloud Palette API, as far as clusters on MAAS need it. */
 
+import type { Secret } from './calls.js';
 import './external.js';
 
 import type { CallOptions } from './call.js';
@@ -41,7 +42,7 @@ export interface AnyCall {
  */
 export class Client extends ClientCalls {
   constructor(options?: ClientOptions);
-  constructor(url: string | URL, apiKey: string, options?: ClientOptions);
+  constructor(url: string | URL, apiKey: string | Secret, options?: ClientOptions);
   /** A client without a key, which can only `logIn`. */
   constructor(url: string | URL);
   /** @internal */

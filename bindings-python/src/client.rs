@@ -245,6 +245,9 @@ fn url_and_key(
     url: &Bound<'_, PyAny>,
     key: &Bound<'_, PyAny>,
 ) -> PyResult<(String, Option<String>)> {
+    let key = key
+        .cast::<Secret>()
+        .map_or(key, |secret| secret.get().value(key.py()));
     let key = (!key.is_none()).then(|| text("api_key", key)).transpose()?;
     Ok((text("url", url)?, key))
 }

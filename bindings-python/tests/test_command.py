@@ -69,6 +69,27 @@ def test_ansible_reads_the_inventory(tmp_path):
         assert "static-deployed | SUCCESS" in pinged.stdout
 
 
+def test_ansible_does_not_evaluate_annotations(tmp_path):
+    pools, pool = "{{ 6 * 7 }}", "#jinja2:variable_start_string:'<',variable_end_string:'>'\n< 6 * 7 >"
+    script = tmp_path / "machines.sh"
+    script.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m palette_maas inventory --status Allocated "$@"\n')
+    script.chmod(0o700)
+    ansible = [os.path.join(os.path.dirname(sys.executable), "ansible"), "node01", "-c", "local"]
+    show = ["-m", "debug", "-a", json.dumps({"msg": "{{ machine_pools }} and {{ machine_pool }}"})]
+    with testbed.start() as servers, testbed.environment(servers):
+        assert run("maas", "machines", "allocate", "--hostname", "node01").returncode == 0
+        annotation = f"palette-maas.node={pools}/{pool}/1"
+        assert run("maas", "machine", "set-workload-annotations", "node01", annotation).returncode == 0
+        inventories = [["-i", script]]
+        for extension in ("json", "yaml"):
+            variables = tmp_path / f"host.{extension}"
+            variables.write_text(run("inventory", "--status", "Allocated", "--host", "node01", "-o", extension).stdout)
+            inventories.append(["-i", "node01,", "-e", f"@{variables}"])
+        for inventory in inventories:
+            shown = subprocess.run([*ansible, *inventory, *show], capture_output=True, text=True, timeout=60)
+            assert json.dumps(f"{pools} and {pool}") in shown.stdout, (inventory, shown.stdout, shown.stderr)
+
+
 def test_the_playbook_reports_changed_when_something_changes(tmp_path):
     page = (Path(__file__).parents[2] / "docs/guide/ansible.md").read_text()
     files = {"palette-maas": f'#!/bin/sh\nexec "{sys.executable}" -m palette_maas "$@"\n'}

@@ -1,10 +1,12 @@
 //! Plans that somebody has agreed to: what `plan`, and `--dry-run` of other commands, have written as JSON or YAML.
 
+use std::fs::{self, Permissions};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use lifecycle_driver::Agreement;
 use lifecycle_driver::document::read_tree;
+use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -44,31 +46,58 @@ pub(crate) fn is_plan(text: &str) -> bool {
     text.contains("agreement") && read_tree(text).is_ok_and(|tree| has_agreement(tree.to_json()))
 }
 
-/// Saves plans for `--plan`.
-pub(crate) fn save(path: &Path, plans: &[impl Serialize]) -> Result<(), Error> {
-    let file = path.display();
-    let failed = |why: String| Error::invalid_input(format!("cannot write {file}: {why}"));
-    let text = match plans {
-        [plan] => serde_json::to_string_pretty(plan),
-        plans => serde_json::to_string_pretty(plans),
-    };
-    let text = text.map_err(|error| failed(error.to_string()))? + "\n";
-    std::fs::write(path, text).map_err(|error| failed(error.to_string()))
+/// The file that `plan --out` writes.
+pub(crate) struct PlanOutput {
+    path: PathBuf,
+    /// The permissions of the plan that was there before.
+    permissions: Option<Permissions>,
 }
 
-/// Removes the plan that a new one is to replace, so that nobody applies it if no new one comes about. Any other file is refused, such as the document.
-pub(crate) fn discard(path: &Path) -> Result<(), Error> {
-    let is_empty = |file: std::fs::Metadata| file.len() == 0;
-    if path.metadata().map_or(true, is_empty) {
-        return Ok(());
+impl PlanOutput {
+    /// Removes the previous plan, so that it cannot be applied if planning fails. A symbolic link to it stays.
+    ///
+    /// Fails if the file exists and is not a plan, because it may be the document.
+    pub(crate) fn prepare(path: &Path) -> Result<Self, Error> {
+        let mut output = Self {
+            path: path.to_owned(),
+            permissions: None,
+        };
+        let previous = path.metadata().ok().filter(|previous| previous.len() > 0);
+        let Some(previous) = previous.filter(|it| it.is_dir() || stored_file::is_regular(path))
+        else {
+            return Ok(output);
+        };
+        let (text, file) = text_of(path)?;
+        if !is_plan(&text) {
+            let error = Error::invalid_input(format!("{file} exists, and is no plan"));
+            return Err(error.with_hint("name another file with --out"));
+        }
+        let failed = |error| Error::invalid_input(format!("cannot replace {file}: {error}"));
+        path.canonicalize()
+            .and_then(fs::remove_file)
+            .map_err(failed)?;
+        output.permissions = Some(previous.permissions());
+        Ok(output)
     }
-    let (text, file) = text_of(path)?;
-    if !is_plan(&text) {
-        let error = Error::invalid_input(format!("{file} exists, and is no plan"));
-        return Err(error.with_hint("name another file with --out"));
+
+    /// Writes the plans atomically.
+    pub(crate) fn save(self, plans: &[impl Serialize]) -> Result<(), Error> {
+        let file = self.path.display();
+        let failed = |why: String| Error::invalid_input(format!("cannot write {file}: {why}"));
+        let text = match plans {
+            [plan] => serde_json::to_string_pretty(plan),
+            plans => serde_json::to_string_pretty(plans),
+        };
+        let text = text.map_err(|error| failed(error.to_string()))? + "\n";
+        let write = |readers| stored_file::replace(&self.path, text.as_bytes(), readers);
+        let written = match self.permissions {
+            Some(previous) => {
+                write(Readers::Owner).and_then(|()| fs::set_permissions(&self.path, previous))
+            }
+            None => write(Readers::Usual),
+        };
+        written.map_err(|error| failed(error.to_string()))
     }
-    let failed = |error| Error::invalid_input(format!("cannot replace {file}: {error}"));
-    std::fs::remove_file(path).map_err(failed)
 }
 
 fn agreements(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
+use sdk_transport::text::one_line;
 use serde_json::Value;
 
 use crate::calls::Only;
@@ -116,7 +117,7 @@ impl<'a> Printer<'a> {
             (Some(Format::Json), value) => self.output.data(Format::Json, value),
             (Some(Format::Yaml), value) => self.output.data(Format::Yaml, value),
             (_, Value::String(text)) => self.output.text(text),
-            (Some(Format::Name), value) => self.output.text(&named(value)),
+            (Some(Format::Name), value) => self.output.text(&one_line(&named(value))),
             (Some(Format::Wide | Format::Csv | Format::CustomColumns), Value::Object(_)) => {
                 self.output.text(&self.listing.text(&[value.clone()]))
             }
@@ -204,7 +205,9 @@ impl<'a> Printer<'a> {
     /// Writes rows of a list that has no end.
     fn write_now(&mut self, rows: &[Value]) -> Result<(), Stop> {
         match self.output.format {
-            Some(Format::Json) => self.output.lines(rows.iter().map(Value::to_string)),
+            Some(Format::Json) => rows
+                .iter()
+                .try_for_each(|row| self.output.text(&row.to_string())),
             Some(Format::Yaml) => rows.iter().try_for_each(|row| {
                 self.output.text("---")?;
                 self.output.data(Format::Yaml, row)

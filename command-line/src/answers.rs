@@ -5,6 +5,7 @@ use std::fmt::{Display, Formatter, Result as FormatResult};
 use lifecycle_driver::PLAN_CHANGED;
 use lifecycle_driver::any::AnyDocument;
 use sdk_transport::Error;
+use sdk_transport::text::{OneLine, into_one_line};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
@@ -36,19 +37,24 @@ pub(crate) fn say_changed<T: Display>(answers: &[Answer<T>]) -> bool {
     let mut is_changed = false;
     for answer in answers {
         if matches!(&answer.result, Err(error) if error.code() == PLAN_CHANGED) {
-            say!("{answer}");
+            say_lines!("{answer}");
             is_changed = true;
         }
     }
     if is_changed {
-        say!("\nThis is how it is now.");
+        say_lines!("\nThis is how it is now.");
     }
     is_changed
 }
 
 /// What a document describes and where it stands.
 pub(crate) fn heading(document: &AnyDocument) -> String {
-    format!("{}: {} {}", document.file, kind(document), document.name())
+    into_one_line(format!(
+        "{}: {} {}",
+        document.file,
+        kind(document),
+        document.name()
+    ))
 }
 
 impl<T: Serialize> Serialize for Answer<T> {
@@ -72,7 +78,7 @@ impl<T: Display> Display for Answer<T> {
     fn fmt(&self, f: &mut Formatter<'_>) -> FormatResult {
         match &self.result {
             Ok(answer) => answer.fmt(f),
-            Err(error) => write!(f, "✗ {}: {error}", self.name),
+            Err(error) => write!(f, "✗ {}: {error}", OneLine(&self.name)),
         }
     }
 }
@@ -122,8 +128,7 @@ fn write_all<T: Serialize + Display>(session: &Session, answers: &[Answer<T>]) -
         }
         Some(Format::Name) => {
             let done = answers.iter().filter(|answer| answer.result.is_ok());
-            let names: Vec<&str> = done.map(|answer| &*answer.name).collect();
-            output.text(&names.join("\n"))
+            output.lines(done.map(|answer| answer.name.clone()))
         }
         Some(format) => output.data(format, &answers),
     }

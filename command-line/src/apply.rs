@@ -132,12 +132,12 @@ async fn apply_all(
     let mut applied = Vec::new();
     for (index, work) in works.iter().enumerate() {
         if works.len() > 1 {
-            say!("\n{}", heading(&work.document));
+            say_lines!("\n{}", heading(&work.document));
         }
         let plan = agreed.plans.get(index).and_then(Option::as_ref);
         let outcome = work.apply(session, plan, &options, manifest, report).await;
         if let (Err(error), true) = (&outcome, works.len() > 1) {
-            say!("palette-maas: {}", as_commands(&error.to_string()));
+            say_lines!("palette-maas: {}", as_commands(&error.to_string()));
         }
         applied.push(Answer::of(&work.document, outcome));
     }
@@ -267,9 +267,9 @@ async fn agree(
             Ok(preview) => {
                 site.leave_project_out(preview);
                 let is_whole = session.output.format == Some(Format::Wide);
-                say!("{}", words(preview, is_whole));
+                say_lines!("{}", words(preview, is_whole));
             }
-            Err(error) => say!("palette-maas: {error}"),
+            Err(error) => say_lines!("palette-maas: {error}"),
         }
         if works.len() > 1 {
             say!("");

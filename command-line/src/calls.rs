@@ -79,7 +79,7 @@ impl Call {
         match ended {
             Err(Stop::Failed(error)) => {
                 let text = error.to_string();
-                say!("palette-maas: {}", advice::of_call(&text, &options));
+                say_lines!("palette-maas: {}", advice::of_call(&text, &options));
                 Err(Stop::Exit(1))
             }
             ended => ended,

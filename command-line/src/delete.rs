@@ -137,7 +137,7 @@ async fn delete(
                     say!("{} is {place}", target.name);
                 }
                 let nodes = Nodes::of(&target.driver, &target.name, &look);
-                say!("{}", nodes.text(&Writing::default())?);
+                say_lines!("{}", nodes.text(&Writing::default())?);
             }
             Err(error) if is_missing => {
                 if !is_alone {

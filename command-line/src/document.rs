@@ -1,12 +1,13 @@
 //! The text of a file or of standard input, and what is to be known of a document.
 
-use std::io::{ErrorKind, Read};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use lifecycle_driver::Problem;
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::document::decode;
 use sdk_transport::Error;
+use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 
 use crate::files::documents_in;
 
@@ -33,14 +34,13 @@ pub(crate) fn is_name(name: &str) -> bool {
 /// The text of a file, and how that is called; `-` is standard input.
 pub(crate) fn text_of(path: &Path) -> Result<(String, String), Error> {
     let file = path.display().to_string();
-    let mut bytes = Vec::new();
     let (file, read) = if file == "-" {
-        let read = std::io::stdin().read_to_end(&mut bytes).map(|_| ());
+        let read = read_stream(std::io::stdin(), MAX_FILE_BYTES);
         ("standard input".to_owned(), read)
     } else {
-        (file, std::fs::read(path).map(|read| bytes = read))
+        (file, read_at_most(path, MAX_FILE_BYTES))
     };
-    read.map_err(|error| {
+    let bytes = read.map_err(|error| {
         let message = format!("cannot read {file}: {error}");
         Error::invalid_input(message).with_hint(match error.kind() {
             ErrorKind::NotFound if file.contains("pools") => {

@@ -194,6 +194,6 @@ fn as_one(mut errors: Vec<Error>) -> Option<Error> {
     });
     let problems: Vec<_> = problems.flatten().collect();
     let texts: Vec<String> = errors.iter().map(text).collect();
-    let error = Error::invalid_input(texts.join("\n"));
+    let error = Error::invalid_input("").with_lines(texts.iter().flat_map(|text| text.lines()));
     Some(error.with_details(json!({ "problems": problems })))
 }

@@ -11,7 +11,7 @@ use serde_json::json;
 use crate::answers::is_for_people;
 use crate::arguments::GatewayCommand;
 use crate::init::save;
-use crate::output::{confirm, harmless};
+use crate::output::confirm;
 use crate::progress::follow;
 use crate::questions::ask;
 use crate::session::{Session, Stop};
@@ -96,7 +96,7 @@ async fn upgrade(session: &Session, name: &str, yes: bool) -> Result<(), Stop> {
     }
     for update in &updates {
         let (name, version) = (&update.name, &update.profile_version);
-        say!("{}", harmless(&format!("{name} {version}")));
+        say!("{name} {version}");
     }
     if !yes {
         confirm("Install these? Palette may replace the gateway's nodes.").await?;

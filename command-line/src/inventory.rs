@@ -4,6 +4,7 @@ mod clusters;
 mod groups;
 mod host;
 mod selection;
+mod templates;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,6 +21,7 @@ use clusters::Clusters;
 use groups::SharedNames;
 use host::Host;
 use selection::{Names, Selection};
+use templates::is_template;
 
 /// What people see of each machine.
 const COLUMNS: &str = "NAME:.name,ADDRESS:.ansible_host,USER:.ansible_user,IMAGE:.maas_image,ZONE:.maas_zone,POOL:.maas_pool,CLUSTER:.cluster,+MACHINE-POOLS:.machine_pools,+OWNER:.maas_owner,+TAGS:.maas_tags,+FQDN:.maas_fqdn";
@@ -55,7 +57,7 @@ pub(crate) async fn run(session: &Session, arguments: InventoryArguments) -> Res
     let format = format.unwrap_or(Format::Json);
     if let Some(host) = &arguments.host {
         let variables = variables_of(session, &arguments, host).await?;
-        return session.output.data(format, &variables);
+        return write(session, format, variables);
     }
     let servers = session.servers()?;
     let maas = servers.maas()?;
@@ -95,9 +97,15 @@ pub(crate) async fn run(session: &Session, arguments: InventoryArguments) -> Res
             });
             session.output.list(COLUMNS, rows.collect())
         }
-        _ => session
-            .output
-            .data(format, &inventory(&hosts, &called, &shared, user)),
+        _ => write(session, format, inventory(&hosts, &called, &shared, user)),
+    }
+}
+
+/// Writes data for Ansible, with every template marked as unsafe.
+fn write(session: &Session, format: Format, data: Value) -> Result<(), Stop> {
+    match format {
+        Format::Yaml => session.output.text(&templates::marked_yaml(data)?),
+        _ => session.output.data(format, &templates::marked_json(data)),
     }
 }
 
@@ -130,7 +138,19 @@ fn readable(machines: List<Machine>) -> Vec<Machine> {
     for error in machines.unreadable() {
         warn(&format!("a machine is left out: {error}"));
     }
-    machines.into_items()
+    let mut machines = machines.into_items();
+    // A hostname is a key in the inventory, and keys cannot be marked as unsafe.
+    machines.retain(|machine| {
+        let is_template = is_template(&machine.hostname) || is_template(&machine.fqdn);
+        if is_template {
+            warn(&format!(
+                "skipping {}: Ansible would evaluate its hostname",
+                machine.system_id
+            ));
+        }
+        !is_template
+    });
+    machines
 }
 
 /// What machines are called.

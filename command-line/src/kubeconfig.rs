@@ -16,7 +16,7 @@ pub(crate) fn read(named: Option<&Path>) -> Vec<Value> {
     };
     let texts = files
         .iter()
-        .filter_map(|file| std::fs::read_to_string(file).ok());
+        .filter_map(|file| sdk_transport::file::read_to_string(file).ok());
     let read =
         texts.filter_map(|text| Some(lifecycle_driver::document::read_tree(&text).ok()?.to_json()));
     read.collect()

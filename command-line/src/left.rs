@@ -1,12 +1,16 @@
 //! What an operation leaves that is stopped, with the commands that go on with it or remove it.
 
 use lifecycle_driver::{Left, Resource, ResourceKind};
+use sdk_transport::text::into_one_line;
 
 /// A line for each thing, and one for what the servers go on with; nothing if nothing is left.
 pub(crate) fn in_commands(left: &Left) -> Option<String> {
     let there = left.created.resources().iter();
     let there = there.map(|resource| format!("{resource}: {}", way_on(resource)));
-    let lines: Vec<String> = there.chain(left.goes_on.clone()).collect();
+    let lines: Vec<String> = there
+        .chain(left.goes_on.clone())
+        .map(into_one_line)
+        .collect();
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 

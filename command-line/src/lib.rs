@@ -2,8 +2,13 @@
 //!
 //! The Python and the Node package bring the same command, and both call [`run`].
 
-/// Writes a line to standard error, if anybody listens there. Names of servers in it steer no terminal, and passwords stay out of it.
+/// Writes one line to standard error. Line breaks and control characters are escaped, and secrets are masked.
 macro_rules! say {
+    ($($text:tt)*) => { $crate::output::say(&::sdk_transport::text::one_line(&format!($($text)*))) };
+}
+
+/// Like `say!`, but keeps line breaks. Use it only for values that escape their own lines, such as errors and plans.
+macro_rules! say_lines {
     ($($text:tt)*) => { $crate::output::say(&format!($($text)*)) };
 }
 
@@ -65,6 +70,7 @@ mod table;
 mod texts;
 mod through;
 mod twin;
+mod typed_secrets;
 mod value;
 mod watch;
 mod words;
@@ -88,6 +94,7 @@ use crate::shell::Shell;
 /// `program` is what starts this program again, such as `[python, -m, palette_maas]`: servers in the background need it.
 #[must_use]
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
+    typed_secrets::remember(&arguments);
     let words = std::iter::once(OsString::from("palette-maas")).chain(arguments);
     let words = habits::with_server(words.collect());
     let mut arguments = match Arguments::try_parse_from(&words) {
@@ -151,7 +158,10 @@ pub(crate) fn refuse(error: &clap::Error) -> u8 {
         // Whoever reads the help may go away.
         let _ = error.print();
     } else {
-        say!("palette-maas: {}", in_a_line(&error.to_string()));
+        say!(
+            "palette-maas: {}",
+            in_a_line(&typed_secrets::mask(&typed_secrets::usage_error(error)))
+        );
     }
     u8::from(error.use_stderr())
 }

@@ -1,5 +1,6 @@
 //! `/metrics` for Prometheus and `/healthz`, for a command that is left running.
 
+use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicI64, AtomicU64};
@@ -23,7 +24,8 @@ use prometheus_client::metrics::histogram::{Histogram, exponential_buckets};
 use prometheus_client::registry::Registry;
 use sdk_transport::Error;
 use sdk_transport::record::Record;
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, TcpStream};
+use tokio::task::JoinHandle;
 
 /// The loop stands still if no call has ended for so long: its longest pause is five minutes, and a call that fails takes a few more.
 const STANDSTILL: Duration = Duration::from_secs(900);
@@ -33,6 +35,15 @@ const REST: Duration = Duration::from_secs(600);
 
 /// So long an answer waits for machines to be counted. Prometheus gives up after ten seconds, and wants to hear most when MAAS is slow or away.
 const PATIENCE: Duration = Duration::from_secs(2);
+
+/// Maximum number of open connections. The watch needs the remaining file descriptors.
+const MAX_CONNECTIONS: usize = 32;
+
+/// Maximum time for a client to send its request and read the response.
+const CONNECTION_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Maximum size of the request line and headers.
+const MAX_REQUEST_BYTES: usize = 64 << 10;
 
 /// The code of a failure that has none of its own.
 const MACHINE_FAILED: &str = "MACHINE_FAILED";
@@ -246,24 +257,39 @@ pub(crate) async fn serve(address: SocketAddr) -> Result<Arc<Metrics>, Error> {
         Error::invalid_input(message).with_hint("choose another port; nothing was changed")
     })?;
     let metrics = Arc::new(Metrics::new());
-    let served = Arc::clone(&metrics);
     say!("Serving /metrics and /healthz at http://{address}");
-    tokio::spawn(async move {
-        loop {
-            let Ok((stream, _)) = listener.accept().await else {
-                // Too many open files: they pass.
-                tokio::time::sleep(Duration::from_secs(1)).await;
-                continue;
-            };
-            let served = Arc::clone(&served);
-            let answer = service_fn(move |request: Request<Incoming>| {
-                let served = Arc::clone(&served);
-                async move { Ok::<_, Infallible>(served.answer(request.uri().path()).await) }
-            });
-            let mut http = hyper::server::conn::http1::Builder::new();
-            http.timer(hyper_util::rt::TokioTimer::new());
-            tokio::spawn(http.serve_connection(TokioIo::new(stream), answer));
-        }
-    });
+    tokio::spawn(accept(listener, Arc::clone(&metrics)));
     Ok(metrics)
+}
+
+async fn accept(listener: TcpListener, metrics: Arc<Metrics>) {
+    let mut connections: VecDeque<JoinHandle<()>> = VecDeque::new();
+    loop {
+        let Ok((stream, _)) = listener.accept().await else {
+            // Too many open files: they pass.
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            continue;
+        };
+        connections.retain(|connection| !connection.is_finished());
+        // Closing the oldest connection, and not the newest, keeps idle clients from locking out health checks.
+        if connections.len() >= MAX_CONNECTIONS
+            && let Some(oldest) = connections.pop_front()
+        {
+            oldest.abort();
+            drop(oldest.await);
+        }
+        connections.push_back(tokio::spawn(respond(stream, Arc::clone(&metrics))));
+    }
+}
+
+/// Serves one request and closes the connection.
+async fn respond(stream: TcpStream, metrics: Arc<Metrics>) {
+    let service = service_fn(move |request: Request<Incoming>| {
+        let metrics = Arc::clone(&metrics);
+        async move { Ok::<_, Infallible>(metrics.answer(request.uri().path()).await) }
+    });
+    let mut http = hyper::server::conn::http1::Builder::new();
+    http.keep_alive(false).max_buf_size(MAX_REQUEST_BYTES);
+    let connection = http.serve_connection(TokioIo::new(stream), service);
+    drop(tokio::time::timeout(CONNECTION_TIMEOUT, connection).await);
 }

@@ -102,7 +102,7 @@ impl Listing {
         let lines: Vec<Vec<String>> = titles.into_iter().chain(cells).collect();
         if self.format == Format::Csv {
             let lines = lines.iter().map(|line| {
-                let cells = line.iter().map(|cell| quoted(cell));
+                let cells = line.iter().map(|cell| quoted(&without_formula(cell)));
                 cells.collect::<Vec<_>>().join(",")
             });
             return lines.collect::<Vec<_>>().join("\n");
@@ -243,6 +243,20 @@ fn in_unit(value: &Value, unit: Unit) -> String {
     format!("{} {unit}", text.strip_suffix(".0").unwrap_or(&text))
 }
 
+/// Prefixes a cell with `'` if a spreadsheet could evaluate it. Numbers such as `-1.5` are not changed.
+fn without_formula(cell: &str) -> String {
+    const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+    let is_number = cell.parse::<f64>().is_ok_and(f64::is_finite);
+    // Some spreadsheets skip leading whitespace.
+    let is_formula =
+        cell.trim_start().starts_with(FORMULA_STARTS) || cell.starts_with(['\t', '\r']);
+    if is_formula && !is_number {
+        format!("'{cell}")
+    } else {
+        cell.to_owned()
+    }
+}
+
 /// A cell of a CSV file, as RFC 4180 has it.
 fn quoted(cell: &str) -> String {
     if cell.contains([',', '"', '\n', '\r']) {
@@ -325,6 +339,18 @@ mod tests {
         );
         assert_eq!(in_unit(&json!(8192), Unit::Mebibytes), "8 GiB");
         assert_eq!(in_unit(&json!(0), Unit::Bytes), "0 B");
+    }
+
+    #[test]
+    fn formulas_become_text_and_numbers_stay_numbers() {
+        for cell in [
+            "=1+1", "+1+1", "-2+3", "@SUM(1)", "\tx", "\rx", " =1", "\n=1", "-inf", "＝1",
+        ] {
+            assert_eq!(without_formula(cell), format!("'{cell}"));
+        }
+        for cell in ["-1", "+1.5", "-1e3", "a=1", ""] {
+            assert_eq!(without_formula(cell), cell);
+        }
     }
 
     #[test]

@@ -43,7 +43,7 @@ pub(crate) async fn run(session: &Session, arguments: ManifestsArguments) -> Res
     if arguments.check {
         let maas = session.servers()?.maas()?;
         let found = check(&maas, &cluster, &cluster.positions).await;
-        say!("{}", found.to_string().trim_end());
+        say_lines!("{}", found.to_string().trim_end());
         if !found.is_ok() {
             return Err(Stop::Exit(1));
         }

@@ -4,12 +4,12 @@ use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::{Look, NodeSeen};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
+use sdk_transport::text::into_one_line;
 use serde_json::{Value, json};
 
 use crate::columns;
 use crate::format::Writing;
 use crate::listing::Listing;
-use crate::output::harmless;
 
 const OF_CLUSTERS: &str = "NODE:.name,POOL:.pool,STATE:.state,READY:.ready,ZONE:.zone,MACHINE:.machine,ADDRESSES:.addresses";
 const OF_POOLS: &str =
@@ -48,7 +48,7 @@ impl Nodes {
         let mut listing = Listing::new(writing, &columns::parse(self.columns)?, &Type::Json)?;
         listing.sort(&mut self.rows);
         let headline = self.headline.filter(|_| !writing.no_headers);
-        let headline = headline.map(|headline| harmless(&headline));
+        let headline = headline.map(into_one_line);
         let table = (!self.rows.is_empty()).then(|| listing.text(&self.rows));
         let parts: Vec<String> = headline.into_iter().chain(table).collect();
         Ok(parts.join("\n\n"))

@@ -1,7 +1,7 @@
 //! Answers on standard output; everything else goes to standard error.
 
 use std::fmt::Display;
-use std::io::{ErrorKind, IsTerminal, Write};
+use std::io::{BufRead, ErrorKind, IsTerminal, Read, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -9,6 +9,7 @@ use jiff::Timestamp;
 use lifecycle_driver::{Event, document};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
+use sdk_transport::text::{into_one_line, needs_escape, one_line};
 use serde::Serialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;
@@ -19,6 +20,7 @@ use crate::format::{Format, Writing};
 use crate::listing::{Listing, name};
 use crate::secrets::without_passwords;
 use crate::session::Stop;
+use crate::typed_secrets;
 
 pub(crate) struct Output {
     pub(crate) format: Option<Format>,
@@ -53,10 +55,10 @@ impl Output {
         self.write(for_reader(&text).as_bytes())
     }
 
-    /// Writes these lines; nothing if there are none.
+    /// Writes each item as exactly one line, with line breaks and control characters escaped.
     pub(crate) fn lines(&self, lines: impl Iterator<Item = String>) -> Result<(), Stop> {
-        let text: String = lines.map(|line| line + "\n").collect();
-        self.write(for_reader(&text).as_bytes())
+        let text: String = lines.map(|line| into_one_line(line) + "\n").collect();
+        self.write(text.as_bytes())
     }
 
     /// Writes a list that was made here, in columns such as `NAME:.name,STATE:.state`; programs get its rows.
@@ -84,7 +86,7 @@ impl Output {
             None | Some(Format::Table | Format::Wide) => {
                 self.text(&as_commands(&self.words(value)))
             }
-            Some(Format::Name) => self.text(name),
+            Some(Format::Name) => self.text(&one_line(name)),
             Some(format) => self.data(format, value),
         }
     }
@@ -132,6 +134,7 @@ pub(crate) fn is_json() -> bool {
 
 /// Writes a line to standard error, if anybody listens there.
 pub(crate) fn say(text: &str) {
+    let text = &typed_secrets::mask(text);
     let shown = without_passwords(text);
     let shown = as_commands(shown.as_deref().unwrap_or(text));
     let shown = match is_json() {
@@ -192,18 +195,25 @@ pub(crate) async fn confirm_now(question: &str, is_again: bool) -> Result<(), St
     match timeout(AGAIN, confirm(question)).await {
         Ok(answered) => answered,
         Err(_) => {
-            say!("\nNobody has answered: nothing more is changed.");
+            say_lines!("\nNobody has answered: nothing more is changed.");
             Err(Stop::Exit(1))
         }
     }
 }
 
+/// Maximum length of the reply to a prompt.
+const MAX_ANSWER_BYTES: usize = 1 << 20;
+
 /// Asks for a line on the terminal.
 pub(crate) async fn line(question: &str) -> Result<String, Stop> {
-    let _ = write!(std::io::stderr(), "{question}");
+    let _ = write!(std::io::stderr(), "{}", one_line(question));
     read(|| {
         let mut answer = String::new();
-        std::io::stdin().read_line(&mut answer).map(|_| answer)
+        let mut input = std::io::stdin().lock().take(MAX_ANSWER_BYTES as u64);
+        match input.read_line(&mut answer)? {
+            MAX_ANSWER_BYTES => Err(sdk_transport::file::too_large(MAX_ANSWER_BYTES)),
+            _ => Ok(answer),
+        }
     })
     .await
 }
@@ -232,7 +242,7 @@ async fn read(
 /// Text of servers and users for a terminal, without characters that would steer it.
 pub(crate) fn harmless(text: &str) -> String {
     let visible = |letter: char| {
-        if letter.is_control() && letter != '\n' && letter != '\t' {
+        if needs_escape(letter) && letter != '\n' {
             letter.escape_default().collect()
         } else {
             letter.to_string()

@@ -7,6 +7,7 @@ use clap::Args;
 use lifecycle_core::{Plan, duration_text};
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
 use lifecycle_driver::{Look, Preflight};
+use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind};
 use serde::Serialize;
 
@@ -72,7 +73,11 @@ pub(crate) async fn check(session: &Session, arguments: CheckArguments) -> Resul
 }
 
 pub(crate) async fn plan(session: &Session, arguments: PlanArguments) -> Result<(), Stop> {
-    arguments.out.as_deref().map(agreed::discard).transpose()?;
+    let out = arguments
+        .out
+        .as_deref()
+        .map(agreed::PlanOutput::prepare)
+        .transpose()?;
     let documents = arguments.files.read()?;
     let through = &arguments.through;
     options::check(&[through.given()], documents.iter().map(Some))?;
@@ -105,8 +110,8 @@ pub(crate) async fn plan(session: &Session, arguments: PlanArguments) -> Result<
         (true, true) => 2,
         (true, false) => 0,
     };
-    if let Some(file) = arguments.out.filter(|_| is_possible) {
-        agreed::save(&file, &planned)?;
+    if let Some(out) = out.filter(|_| is_possible) {
+        out.save(&planned)?;
     }
     match session.output.format {
         Some(Format::Html) if previews().all(|it| it.is_ok()) => {
@@ -187,7 +192,7 @@ impl Display for Planned {
             let after = step.at_ms.saturating_sub(start) / 1000;
             let after = duration_text(u32::try_from(after).unwrap_or(u32::MAX));
             let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
-            write!(f, "\n  after {after:<10} {}", harmless(&actions.join(", ")))?;
+            write!(f, "\n  after {after:<10} {}", OneLine(actions.join(", ")))?;
         }
         Ok(())
     }

@@ -16,7 +16,6 @@ use serde_json::json;
 use crate::answers::is_for_people;
 use crate::arguments::{Machines, MaintenanceArguments, PoolsCommand};
 use crate::document::named;
-use crate::output::harmless;
 use crate::progress::follow_into;
 use crate::report::Report;
 use crate::scale::pool_and_size;
@@ -59,12 +58,12 @@ pub(crate) async fn run_for(command: String, machine: NodeSeen) -> Result<(), Er
         .env("MACHINE_ID", machine.uid)
         .stdin(Stdio::null());
     let failed = |why: String| Err(Error::refused("E_HOOK_FAILED", why));
-    match tokio::task::spawn_blocking(move || process.output()).await {
-        Ok(Ok(output)) if output.status.success() => Ok(()),
-        Ok(Ok(output)) => {
-            let said = String::from_utf8_lossy(&output.stderr);
+    match tokio::task::spawn_blocking(move || shell::status_and_last_errors(process)).await {
+        Ok(Ok((status, _))) if status.success() => Ok(()),
+        Ok(Ok((status, errors))) => {
+            let said = String::from_utf8_lossy(&errors);
             let last = said.lines().next_back().unwrap_or_default();
-            failed(format!("`{command}` ended with {}: {last}", output.status))
+            failed(format!("`{command}` ended with {status}: {last}"))
         }
         Ok(Err(error)) => failed(format!("`{command}` cannot be run: {error}")),
         Err(error) => failed(format!("`{command}`: {error}")),
@@ -139,7 +138,7 @@ pub(crate) async fn run(session: &Session, command: PoolsCommand) -> Result<(), 
             } else {
                 names.join(", ")
             };
-            say!("{}", harmless(&format!("{what}: {names}")));
+            say!("{what}: {names}");
         }
         PoolsCommand::Pause { name } => {
             let name = name_of(&driver, &name).await?;

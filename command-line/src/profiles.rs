@@ -31,7 +31,7 @@ pub(crate) struct Profiles {
 impl Profiles {
     pub(crate) fn read() -> Result<Self, Error> {
         let file = file()?;
-        let entries = match std::fs::read(&file) {
+        let entries = match sdk_transport::file::read(&file) {
             Ok(text) => serde_json::from_slice(&text).map_err(|error| {
                 let message = format!("{} cannot be read: {error}", file.display());
                 Error::invalid_input(message).with_hint(

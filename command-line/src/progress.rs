@@ -76,7 +76,7 @@ pub(crate) async fn follow_into<T>(
                 if let EventKind::Progress { percent, .. } = kind {
                     tenths = percent / 10;
                 }
-                say!("{}", harmless(&event.to_string()));
+                say_lines!("{event}");
             }
         }
         also(event);

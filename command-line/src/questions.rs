@@ -2,6 +2,7 @@
 
 use lifecycle_driver::gateway::{AnswerKind, Choice, GatewayQuestion, Reply};
 use sdk_transport::Error;
+use sdk_transport::text::OneLine;
 use serde_json::{Value, json};
 
 use crate::output::{harmless, line};
@@ -9,7 +10,11 @@ use crate::session::Stop;
 
 /// Shows a question with what there is to choose from, and reads the answer.
 pub(crate) async fn ask(question: GatewayQuestion) -> Result<Reply, Error> {
-    say!("\n{}\n  {}", question.text, question.explanation);
+    say_lines!(
+        "\n{}\n  {}",
+        OneLine(&question.text),
+        OneLine(&question.explanation)
+    );
     for problem in &question.problems {
         say!("  ! {problem}");
     }

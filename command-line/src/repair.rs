@@ -108,7 +108,7 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
         return session.output.value(&preview.name, &preview);
     }
     if !options.watch {
-        say!("{}", session.output.words(&preview).trim_end());
+        say_lines!("{}", session.output.words(&preview).trim_end());
     }
     // What the document allows needs no further word.
     if !options.machines.is_empty() && !arguments.yes {

@@ -29,7 +29,10 @@ impl Report {
     pub(crate) fn begin(file: Option<PathBuf>) -> Result<Self, Error> {
         let parts = Vec::new();
         // What cannot be written now is not tried again at the end. A pipe gets one page.
-        if let Some(file) = file.as_ref().filter(|it| it.is_file() || !it.exists()) {
+        if let Some(file) = file
+            .as_ref()
+            .filter(|it| stored_file::is_regular(it) || !it.exists())
+        {
             write(file, &parts)?;
         }
         Ok(Self { file, parts })

@@ -164,7 +164,7 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
     loop {
         let text = session.output.words(&preview);
         let named = ["max_parallel", "shut_down", "allow_power_cut"];
-        say!("{}", of_call(text.trim_end(), &named));
+        say_lines!("{}", of_call(text.trim_end(), &named));
         if !preview.feasible() {
             return Err(Stop::Exit(1));
         }
@@ -177,7 +177,7 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
         }
         match follow(session, agreed.service(&options)).await {
             Err(error) if asks && error.code() == PLAN_CHANGED => {
-                say!("✗ {error}\n\nThis is how it is now.");
+                say_lines!("✗ {error}\n\nThis is how it is now.");
                 preview = servers.preview_service(&options).await?;
                 is_again = true;
             }

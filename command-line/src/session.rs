@@ -82,8 +82,8 @@ impl Session {
             () = interrupt.wait() => {
                 let left = self.left.lock().unwrap_or_else(PoisonError::into_inner);
                 match left.as_ref().and_then(|left| left()) {
-                    Some(left) => say!("\nStopped. What there is now:\n{left}"),
-                    None => say!("\nStopped. Nothing was changed."),
+                    Some(left) => say_lines!("\nStopped. What there is now:\n{left}"),
+                    None => say_lines!("\nStopped. Nothing was changed."),
                 }
                 return 130;
             }
@@ -92,7 +92,7 @@ impl Session {
             Ok(()) => 0,
             Err(Stop::Exit(code)) => code,
             Err(Stop::Failed(error)) => {
-                say!("palette-maas: {error}");
+                say_lines!("palette-maas: {error}");
                 1
             }
         }

@@ -1,7 +1,8 @@
 //! The words of shells: lines that set variables, and what runs a command.
 
 use std::ffi::OsString;
-use std::process::Command;
+use std::io::{self, Read};
+use std::process::{Command, ExitStatus, Stdio};
 
 use clap::ValueEnum;
 
@@ -89,9 +90,38 @@ pub(crate) fn running(command: &str) -> Command {
     shell
 }
 
+/// Runs a command and returns its status with the end of its standard error. All other output is discarded.
+pub(crate) fn status_and_last_errors(mut command: Command) -> io::Result<(ExitStatus, Vec<u8>)> {
+    const KEPT_BYTES: usize = 64 << 10;
+    let mut child = command
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()?;
+    let mut tail = Vec::new();
+    if let Some(mut errors) = child.stderr.take() {
+        while (&mut errors)
+            .take(KEPT_BYTES as u64)
+            .read_to_end(&mut tail)?
+            > 0
+        {
+            tail.drain(..tail.len().saturating_sub(KEPT_BYTES));
+        }
+    }
+    Ok((child.wait()?, tail))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[cfg(unix)]
+    #[test]
+    fn only_the_end_of_long_hook_output_is_kept() {
+        let command = running("yes | head -c 1000000 >&2; echo last >&2; exit 3");
+        let (status, errors) = status_and_last_errors(command).unwrap();
+        assert_eq!((status.code(), errors.len()), (Some(3), 64 << 10));
+        assert!(errors.ends_with(b"last\n"));
+    }
 
     #[test]
     fn each_shell_gets_its_own_words() {

@@ -6,7 +6,9 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::error::ContextKind;
-use sdk_transport::Error;
+use lifecycle_driver::stored_file::{self, Readers};
+use sdk_transport::list_size::ListSize;
+use sdk_transport::{Error, Limits};
 use serde_json::json;
 use testbed::maas::SavedRegion;
 use testbed::{Testbed, TestbedError};
@@ -57,6 +59,9 @@ pub(crate) struct SimulateArguments {
     answer: Option<PathBuf>,
 }
 
+/// Maximum size of a region snapshot.
+const MAX_SNAPSHOT_BYTES: usize = 1 << 30;
+
 /// The names and values that lead to servers.
 type Variables = Vec<(String, String)>;
 
@@ -89,7 +94,8 @@ pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Resu
             Ok((_, variables)) => Ok(variables.clone()),
             Err(error) => Err(error.to_string()),
         };
-        let written = std::fs::write(file, json!(answer).to_string());
+        let written =
+            stored_file::replace(file, json!(answer).to_string().as_bytes(), Readers::Owner);
         written.map_err(|error| Error::invalid_input(format!("nobody waits: {error}")))?;
     }
     let (testbed, variables) = started?;
@@ -135,13 +141,24 @@ fn region(file: &Path) -> Result<SavedRegion, Error> {
         let message = format!("cannot read {}: {why}", file.display());
         Error::invalid_input(message)
     };
-    let text = std::fs::read(file).map_err(|error| unreadable(error.to_string()))?;
-    SavedRegion::read(&text).map_err(|error| match error {
+    let text = sdk_transport::file::read_at_most(file, MAX_SNAPSHOT_BYTES);
+    let text = text.map_err(|error| unreadable(error.to_string()))?;
+    // A snapshot consists of lists from MAAS, so it has their limits.
+    let check = |text: &[u8], elements| {
+        let checked = ListSize::default().add_page(text, elements, false, &Limits::default());
+        checked.map_err(|error| unreadable(error.message().to_owned()))
+    };
+    check(&text, 0)?;
+    let region = SavedRegion::read(&text).map_err(|error| match error {
         TestbedError::NewerRegion(_) => unreadable(error.to_string()),
         error => {
             unreadable(error.to_string()).with_hint("`palette-maas twin save FILE` writes one")
         }
-    })
+    })?;
+    region
+        .lists()
+        .try_for_each(|(_, objects)| check(&[], objects.len()))?;
+    Ok(region)
 }
 
 /// Starts this program again, and leaves it running once it has said where its servers are.

@@ -5,9 +5,9 @@ use std::fmt::{self, Display, Formatter};
 
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
 use sdk_transport::Error;
+use sdk_transport::text::into_one_line;
 use url::Url;
 
-use crate::output::harmless;
 use crate::session::Session;
 use crate::through::Through;
 
@@ -91,7 +91,7 @@ impl Site {
         let servers = self.maas.iter().cloned().chain(palette);
         let mut servers: Vec<String> = servers.chain(self.management.iter().cloned()).collect();
         let last = servers.pop().unwrap_or_default();
-        harmless(&match &*servers {
+        into_one_line(match &*servers {
             [] => last,
             first => format!("{} and {last}", first.join(", ")),
         })

@@ -162,7 +162,7 @@ fn first_pair(
             let known: Vec<&str> = own.iter().map(|(field, _)| field.name).collect();
             let known = known.join(", ");
             Err(format!(
-                "`{strange}`: the call has no `{name}`; it takes {known}"
+                "`{name}=***`: the call has no `{name}`; it takes {known}"
             ))
         }
         _ => Ok(None),

@@ -1,7 +1,6 @@
 //! Values of arguments, as they are typed.
 
 use std::ffi::OsString;
-use std::io::Read;
 
 use bytes::Bytes;
 use jiff::{SignedDuration, Span, SpanRelativeTo};
@@ -9,10 +8,16 @@ use lifecycle_core::spec::SecretSource;
 use lifecycle_driver::document::{decode, read_tree};
 use lifecycle_driver::gateway::read_secret;
 use sdk_transport::definition::{Field, Give, Type};
+use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
+use sdk_transport::redact::MASK;
 use sdk_transport::{Error, input};
 use serde_json::{Map, Value, json};
 
 use crate::texts;
+use crate::typed_secrets::rejected;
+
+/// Maximum size of a file whose bytes are sent unchanged. Images are streamed and have no limit.
+const MAX_CONTENT_BYTES: usize = 256 << 20;
 
 /// Whether an argument can be given several times.
 pub(crate) fn is_many(kind: &Type) -> bool {
@@ -44,7 +49,7 @@ pub(crate) fn read(field: &Field, texts: &[&str]) -> Result<Value, Error> {
     let kind = field.kind.required().0;
     let named = |error: Error| {
         let message = format!("--{}: {}", field.name.replace('_', "-"), error.message());
-        let named = Error::invalid_input(message);
+        let named = Error::invalid_input("").with_lines(message.lines());
         match error.hint() {
             Some(hint) => named.with_hint(hint),
             None => named,
@@ -139,7 +144,7 @@ fn lines(text: &str) -> Result<Vec<String>, Error> {
     let Some(file) = text.strip_prefix('@') else {
         return Ok(vec![text.to_owned()]);
     };
-    let text = decode(&bytes(file)?, file)?;
+    let text = decode(&bytes(file, MAX_FILE_BYTES)?, file)?;
     let lines = text.lines().map(str::trim);
     let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
     Ok(lines.map(str::to_owned).collect())
@@ -165,9 +170,18 @@ fn pairs(element: &Type, texts: &[&str]) -> Result<Value, Error> {
         return structured(text);
     }
     let pairs = texts.iter().map(|text| {
-        let (name, value) = text
+        let holds_secrets = matches!(element, Type::Secrets);
+        // In `power_pass:a=b`, the `=` is part of the password.
+        let pair = text
             .split_once('=')
-            .ok_or_else(|| Error::invalid_input(format!("`{text}` is no NAME=VALUE")))?;
+            .filter(|(name, _)| !holds_secrets || !name.contains([':', ' ']));
+        let (name, value) = pair.ok_or_else(|| {
+            let shown = match rejected(text) {
+                shown if holds_secrets && shown == *text => MASK.to_owned(),
+                shown => shown,
+            };
+            Error::invalid_input(format!("`{shown}` is no NAME=VALUE"))
+        })?;
         let value = match element {
             Type::Secrets if value.starts_with("env:") || value.starts_with('@') => secret(value)?,
             Type::Secrets => json!(value),
@@ -201,7 +215,7 @@ fn one(kind: &Type, text: &str) -> Result<Value, Error> {
         Type::Secret => secret(text),
         Type::Bytes => match text.strip_prefix('@') {
             Some(file) => {
-                let bytes = bytes(file)?;
+                let bytes = bytes(file, MAX_CONTENT_BYTES)?;
                 // Neither a kernel nor cloud-init know a script that begins with a byte order mark.
                 let text = bytes.strip_prefix(b"\xef\xbb\xbf");
                 let text = text
@@ -221,7 +235,7 @@ fn one(kind: &Type, text: &str) -> Result<Value, Error> {
 /// Text as it was typed, or that of a file.
 fn text_of(text: &str) -> Result<Value, Error> {
     Ok(match text.strip_prefix('@') {
-        Some(file) => json!(decode(&bytes(file)?, file)?.trim_end_matches('\n')),
+        Some(file) => json!(decode(&bytes(file, MAX_FILE_BYTES)?, file)?.trim_end_matches('\n')),
         None => json!(text),
     })
 }
@@ -268,11 +282,10 @@ fn secret(text: &str) -> Result<Value, Error> {
     Ok(json!(read_secret("the secret", &source)?.expose()))
 }
 
-fn bytes(file: &str) -> Result<Vec<u8>, Error> {
-    let mut bytes = Vec::new();
+fn bytes(file: &str, limit: usize) -> Result<Vec<u8>, Error> {
     let read = match file {
-        "-" => std::io::stdin().read_to_end(&mut bytes).map(|_| bytes),
-        file => std::fs::read(file),
+        "-" => read_stream(std::io::stdin(), limit),
+        file => read_at_most(file, limit),
     };
     read.map_err(|error| Error::invalid_input(format!("cannot read {file}: {error}")))
 }
@@ -282,7 +295,7 @@ pub(crate) fn of_file(field: &Field, file: &str) -> Result<OsString, Error> {
     let kind = field.kind.required().0;
     let is_text = is_name(kind) && !is_many(kind);
     Ok(if is_text {
-        let text = decode(&bytes(file)?, file)?;
+        let text = decode(&bytes(file, MAX_FILE_BYTES)?, file)?;
         text.trim_end_matches('\n').into()
     } else {
         format!("@{file}").into()
@@ -321,7 +334,7 @@ pub(crate) fn options_in(
 /// JSON or YAML, written here or in a file.
 fn structured(text: &str) -> Result<Value, Error> {
     let text = match text.strip_prefix('@') {
-        Some(file) => decode(&bytes(file)?, file)?,
+        Some(file) => decode(&bytes(file, MAX_FILE_BYTES)?, file)?,
         None => text.to_owned(),
     };
     Ok(read_tree(&text)?.to_json())

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use jiff::tz::TimeZone;
 use lifecycle_driver::{EventKind, Operation};
+use sdk_transport::text::one_line;
 use sdk_transport::{Clock, Error};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -80,19 +81,27 @@ async fn write_changes(
                 let mut before = std::mem::take(&mut known);
                 for Line { name, text, value } in lines {
                     if before.remove(&name).as_ref() != Some(&value) {
-                        write(session, &format!("{time} {name}: {text}"), &value)?;
+                        write(
+                            session,
+                            &one_line(&format!("{time} {name}: {text}")),
+                            &value,
+                        )?;
                     }
                     known.insert(name, value);
                 }
                 for (name, mut value) in before {
                     value["state"] = json!("Gone");
-                    write(session, &format!("{time} {name} is gone"), &value)?;
+                    write(
+                        session,
+                        &one_line(&format!("{time} {name} is gone")),
+                        &value,
+                    )?;
                 }
             }
             Err(error) if !error.is_retryable() => return Err(error.into()),
             Err(error) => {
                 if !std::mem::replace(&mut has_failed, true) {
-                    say!("{time} {error}; it is tried again");
+                    say_lines!("{time} {error}; it is tried again");
                 }
             }
         }

@@ -6,6 +6,9 @@ use std::path::{Path, PathBuf};
 
 use tempfile::NamedTempFile;
 
+/// Maximum length of a chain of symbolic links, as on Linux.
+const MAX_LINKS: usize = 40;
+
 /// Who can read what is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Readers {
@@ -22,6 +25,16 @@ pub enum Readers {
 /// # Errors
 /// Those of the file system; the old file is then as it was, unless it had to be written itself.
 pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
+    match descriptor(file).as_deref() {
+        Some("1") => {
+            return io::stdout()
+                .write_all(bytes)
+                .and_then(|()| io::stdout().flush());
+        }
+        Some("2") => return io::stderr().write_all(bytes),
+        Some(_) => return OpenOptions::new().append(true).open(file)?.write_all(bytes),
+        None => {}
+    }
     let there = match fs::metadata(file) {
         Ok(there) if !there.is_file() => {
             return OpenOptions::new().write(true).open(file)?.write_all(bytes);
@@ -62,10 +75,31 @@ pub fn create(file: &Path, bytes: &[u8]) -> io::Result<()> {
     Ok(())
 }
 
+/// Returns whether the path leads to a regular file that [`replace`] would replace, and not to a pipe or descriptor.
+#[must_use]
+pub fn is_regular(file: &Path) -> bool {
+    file.is_file() && descriptor(file).is_none()
+}
+
+/// Returns the number of the open descriptor that a path such as `/dev/stdout` or `/dev/fd/3` refers to.
+///
+/// Such a path can lead to a regular file. Replacing that file would detach it from the descriptor.
+fn descriptor(file: &Path) -> Option<String> {
+    let links = std::iter::successors(Some(file.to_owned()), |link| {
+        Some(link.parent()?.join(fs::read_link(link).ok()?))
+    });
+    let is_descriptor = |link: &PathBuf| {
+        let folder = link.parent().unwrap_or(link);
+        folder == Path::new("/dev/fd") || folder == Path::new("/proc/self/fd")
+    };
+    let found = links.take(MAX_LINKS).find(is_descriptor)?;
+    Some(found.file_name()?.to_str()?.to_owned())
+}
+
 /// Where symbolic links lead to, whether there is something or not.
 fn followed(file: &Path) -> io::Result<PathBuf> {
     let mut file = file.to_owned();
-    for _ in 0..40 {
+    for _ in 0..MAX_LINKS {
         let Ok(to) = fs::read_link(&file) else {
             return Ok(file);
         };

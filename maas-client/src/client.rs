@@ -185,6 +185,12 @@ impl Client {
             .await
     }
 
+    /// Masks this secret in all later errors and logs of the client.
+    #[doc(hidden)]
+    pub fn mask(&self, secret: &str) {
+        self.http.redactor().learn(secret);
+    }
+
     /// The text without the secrets that the client knows or recognizes.
     #[doc(hidden)]
     pub fn cleaned(&self, text: &str) -> String {

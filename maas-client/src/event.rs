@@ -35,9 +35,9 @@ pub struct Event {
 /// Type and description, e.g. `Node changed status: From 'Allocated' to 'Deploying'`.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.kind)?;
+        sdk_transport::write_escaped!(f, "{}", self.kind)?;
         if !self.description.is_empty() {
-            write!(f, ": {}", self.description)?;
+            sdk_transport::write_escaped!(f, ": {}", self.description)?;
         }
         Ok(())
     }

@@ -39,6 +39,18 @@ fn unreadable(error: &std::io::Error) -> Error {
     Error::invalid_input(format!("the image cannot be read: {error}"))
 }
 
+/// Opens an image. A character device such as `/dev/zero` is rejected, because hashing it would never end.
+fn open_image(path: &Path) -> std::io::Result<File> {
+    let file = File::open(path)?;
+    #[cfg(unix)]
+    if std::os::unix::fs::FileTypeExt::is_char_device(&file.metadata()?.file_type()) {
+        return Err(std::io::Error::other(
+            "it is a character device, not an image file",
+        ));
+    }
+    Ok(file)
+}
+
 /// Reads until the part is full or the content ends.
 fn fill(content: &mut impl Read, part: &mut Vec<u8>) -> Result<(), Error> {
     part.clear();
@@ -128,7 +140,7 @@ impl BootResources {
         path: &str,
         options: &UploadOptions,
     ) -> Result<BootResource, Error> {
-        let file = File::open(Path::new(path)).map_err(|error| {
+        let file = open_image(Path::new(path)).map_err(|error| {
             Error::invalid_input(format!("`{path}` cannot be opened: {error}"))
                 .with_operation("boot_resource.upload")
         })?;

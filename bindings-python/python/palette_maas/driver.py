@@ -133,6 +133,9 @@ __all__ += errors.__all__
 T = TypeVar("T")
 
 
+_MAX_FILE_BYTES = 32 * 1024 * 1024
+
+
 class _Document:
     """What documents have in common, whatever they describe."""
 
@@ -147,7 +150,10 @@ class _Document:
         Raises `InvalidInputError` that names every mistake with its line; `details["problems"]` has them one by one.
         """
         file = os.fspath(path)
-        return cls.parse(_native.document_text(Path(path).read_bytes(), file), file=file)
+        with Path(path).open("rb") as stream:
+            # One byte more than the limit lets the native code report an oversized file.
+            content = stream.read(_MAX_FILE_BYTES + 1)
+        return cls.parse(_native.document_text(content, file), file=file)
 
     @classmethod
     def parse(cls, text: str, *, file: str = "document") -> Self:

@@ -1,6 +1,7 @@
 //! The words of a line as a shell hands them over, and how answers are quoted for it.
 
 use clap_complete::Shell;
+use sdk_transport::text::needs_escape;
 
 /// What was typed up to the cursor.
 #[derive(Debug, PartialEq, Eq)]
@@ -38,15 +39,24 @@ impl Line {
         }
     }
 
-    /// An answer as the shell inserts it.
-    pub(crate) fn answer(&self, shell: Shell, value: &str, help: &str) -> String {
+    /// Formats a candidate so that the shell inserts it as literal text. Returns `None` if that is not possible.
+    pub(crate) fn answer(&self, shell: Shell, value: &str, help: &str) -> Option<String> {
+        // A tab separates a candidate from its description.
+        if value.contains(needs_escape) || value.contains('\t') {
+            return None;
+        }
+        // Shells expand a leading `~`, and one such candidate turns off zsh's quoting for all others.
+        let is_home_path = self.words.last().is_some_and(|word| word.starts_with('~'));
+        if value.starts_with('~') && !is_home_path {
+            return None;
+        }
         let tab = if help.is_empty() { "" } else { "\t" };
-        match shell {
+        Some(match shell {
             Shell::Bash => {
                 let value = value.get(self.kept..).unwrap_or(value);
                 let is_whole = !value.ends_with(['/', '=']) && self.quote.is_none();
                 let value = match self.quote {
-                    Some(_) => value.to_owned(),
+                    Some(quote) => escaped_within(quote, value)?,
                     None => escaped(value),
                 };
                 value + if is_whole { " " } else { "" }
@@ -54,8 +64,25 @@ impl Line {
             // It quotes by itself, and would quote this sign as well.
             Shell::Zsh if value.starts_with('~') => escaped(value),
             _ => format!("{value}{tab}{help}"),
-        }
+        })
     }
+}
+
+/// Escapes a value for bash after an open quote.
+///
+/// `'` in single quotes and `!` in double quotes have no escape. Closing the quote around them is not safe, because
+/// readline drops a quote at the start of a completion.
+fn escaped_within(quote: char, value: &str) -> Option<String> {
+    let mut escaped = String::new();
+    for character in value.chars() {
+        match (quote, character) {
+            ('\'', '\'') | ('"', '!') => return None,
+            ('"', '$' | '`' | '\\' | '"') => escaped.push('\\'),
+            _ => {}
+        }
+        escaped.push(character);
+    }
+    Some(escaped)
 }
 
 /// Splits a line as shells do, without expanding anything; also answers the quote that is still open.
@@ -94,7 +121,7 @@ fn escaped(value: &str) -> String {
     let mut escaped = String::new();
     for letter in value.chars() {
         let is_plain = letter.is_alphanumeric() || "-_./:=@%+,~^".contains(letter);
-        if !is_plain && !letter.is_control() {
+        if !is_plain {
             escaped.push('\\');
         }
         escaped.push(letter);
@@ -118,11 +145,30 @@ mod tests {
             ("x get 'my zo", "my zo", "my zone", "my zone"),
             ("x get --data @fi", "fi", "@files/", "files/"),
             ("x get ", "", "a$b", "a\\$b "),
+            ("x get \"a", "a", r#"a$(b)`c`"\"#, r#"a\$(b)\`c\`\"\\"#),
         ] {
             let line = line(typed, replaced);
-            assert_eq!(line.answer(Shell::Bash, value, "help"), expected, "{typed}");
+            assert_eq!(
+                line.answer(Shell::Bash, value, "help").unwrap(),
+                expected,
+                "{typed}"
+            );
         }
         assert_eq!(line("x  get ", "").words, ["x", "get", ""]);
         assert_eq!(line("x \"\" g", "g").words, ["x", "", "g"]);
+    }
+
+    #[test]
+    fn names_that_cannot_be_inserted_safely_are_not_offered() {
+        for shell in [Shell::Bash, Shell::Zsh, Shell::Fish] {
+            let line = Line::new(shell, vec!["x get ".to_owned(), String::new()]);
+            for name in ["a\nb", "a\tb", "a\u{1b}[31m", "a\u{9b}", "~root"] {
+                assert_eq!(line.answer(shell, name, ""), None, "{shell}: {name:?}");
+            }
+        }
+        for (typed, name) in [("x get 'a", "a';b'"), ("x get \"a", "a!!")] {
+            let line = Line::new(Shell::Bash, vec![typed.to_owned(), "a".to_owned()]);
+            assert_eq!(line.answer(Shell::Bash, name, ""), None, "{name}");
+        }
     }
 }

@@ -12,6 +12,7 @@ use clap::{ArgMatches, Args, Command, CommandFactory};
 use clap_complete::Shell;
 use clap_complete::engine::{CompletionCandidate, complete};
 use sdk_transport::definition::Api;
+use sdk_transport::text::one_line;
 use serde_json::Map;
 use tokio::time::Instant;
 
@@ -37,10 +38,14 @@ pub(crate) fn run(session: &Session, arguments: CompletionArguments) -> Result<(
         return session.output.write(&registration(shell));
     }
     let line = Line::new(shell, typed);
-    let lines = candidates(&line.words).into_iter().map(|candidate| {
+    let lines = candidates(&line.words).into_iter().filter_map(|candidate| {
         let help = candidate.get_help().map(ToString::to_string);
         let help = help.unwrap_or_default().replace(['\n', '\t'], " ");
-        line.answer(shell, &candidate.get_value().to_string_lossy(), &help)
+        line.answer(
+            shell,
+            &candidate.get_value().to_string_lossy(),
+            &one_line(&help),
+        )
     });
     let text: String = lines.map(|line| line + "\n").collect();
     session.output.write(text.as_bytes())

@@ -138,3 +138,45 @@ async fn a_watch_serves_metrics_without_the_name_of_a_server() {
             .any(|line| line["kind"] == "node" && line["pool"] == "storage")
     );
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn idle_clients_are_disconnected_and_do_not_block_health_checks() {
+    let (testbed, folder, port) = bench().await;
+    let address = format!("127.0.0.1:{port}");
+    let watch = [
+        "apply",
+        "pools.yaml",
+        "--watch",
+        "--yes",
+        "--listen",
+        &address,
+    ];
+    let mut watching = at(&testbed, folder.path(), &watch);
+    let mut watching = watching
+        .stderr(Stdio::null())
+        .stdout(Stdio::null())
+        .spawn()
+        .unwrap();
+    let started = Instant::now();
+    while get(port, "/healthz").is_none() && started.elapsed() < Duration::from_secs(60) {
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    let idle = (0..100).filter_map(|_| TcpStream::connect(&address).ok());
+    let idle: Vec<TcpStream> = idle.collect();
+    let health = get(port, "/healthz").unwrap_or_default();
+    let is_open = |mut stream: &TcpStream| {
+        stream.set_nonblocking(true).unwrap();
+        stream
+            .read(&mut [0])
+            .is_err_and(|error| error.kind() == std::io::ErrorKind::WouldBlock)
+    };
+    let open = idle.iter().filter(|stream| is_open(stream)).count();
+    watching.kill().unwrap();
+    watching.wait().unwrap();
+    assert!(health.starts_with("HTTP/1.1 200"), "{health}");
+    assert!(
+        idle.len() == 100 && open <= 32,
+        "{open} of {} are open",
+        idle.len()
+    );
+}

@@ -899,7 +899,7 @@ impl<'a> Package<'a> {
         };
         let with = |first: &[&'static str]| [first, &parameters].concat();
         // A user can log in with a password.
-        let key = "api_key: str | None = None";
+        let key = "api_key: str | Secret[str] | None = None";
         let project = match self.about.settings.iter().any(|it| it[0] == "project") {
             true => (", \"project\"", "@decisive(\"project\")"),
             false => ("", "@checked"),

@@ -9,6 +9,9 @@ use crate::text::{OneLine, into_one_line};
 /// The longest stored body of an answer, in bytes.
 pub const MAX_STORED_BODY: usize = 64 * 1024;
 
+/// Maximum size of an error response. A larger body is dropped, and the error reports only the status.
+pub(crate) const MAX_ERROR_BODY: usize = 1 << 20;
+
 macro_rules! kinds {
     ($($(#[$doc:meta])* $name:ident = $code:literal, $meaning:literal;)*) => {
         /// What went wrong, coarsely. Each kind has one stable [code](ErrorKind::code).

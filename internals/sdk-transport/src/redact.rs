@@ -10,6 +10,8 @@ use memchr::memmem::Finder;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use crate::error::MAX_ERROR_BODY;
+
 /// What stands in the place of a secret.
 pub const MASK: &str = "***";
 
@@ -88,6 +90,24 @@ pub fn gives_access(name: &str) -> bool {
     ["pass", "secret", "token", "key"]
         .iter()
         .any(|part| name.contains(part))
+}
+
+/// Returns whether the last word of a name marks its value as a secret, as in `power_pass`, `--api-key` or `fw.pw`.
+pub fn names_secret(name: &str) -> bool {
+    const WORDS: [&str; 10] = [
+        "apikey",
+        "credentials",
+        "key",
+        "pass",
+        "passphrase",
+        "passwd",
+        "password",
+        "pw",
+        "secret",
+        "token",
+    ];
+    let last = name.rsplit(['-', '_', '.']).next().unwrap_or(name);
+    WORDS.iter().any(|word| word.eq_ignore_ascii_case(last))
 }
 
 /// The shortest secret that is cut out of text; shorter ones would shred it.
@@ -219,7 +239,11 @@ fn forms(secret: &str) -> Vec<String> {
     if secret.len() < SHORTEST_SECRET {
         return Vec::new();
     }
-    let once = escapes(secret);
+    // Error responses are read only up to this length, and the beginning of a long secret is enough to find it.
+    let end = (0..=secret.len().min(MAX_ERROR_BODY)).rfind(|&end| secret.is_char_boundary(end));
+    let mut once = escapes(&secret[..end.unwrap_or_default()]);
+    once.sort_unstable();
+    once.dedup();
     let mut forms: Vec<String> = once
         .iter()
         .flat_map(|form| base64(form.as_bytes()))

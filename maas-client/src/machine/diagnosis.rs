@@ -80,7 +80,7 @@ impl fmt::Display for Diagnosis {
         if reported.is_empty() {
             return f.write_str("the server gives no reason");
         }
-        f.write_str(&reported.join("; "))
+        sdk_transport::write_escaped!(f, "{}", reported.join("; "))
     }
 }
 

@@ -2,6 +2,12 @@
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 
+/// Maximum nesting of multipart messages. Deeper parts are skipped.
+const MAX_DEPTH: usize = 10;
+
+/// Maximum number of parts. Later parts are skipped.
+const MAX_PARTS: usize = 100;
+
 /// A part that holds no others.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Part {
@@ -14,11 +20,14 @@ pub(super) struct Part {
 /// The parts of a message, in their order.
 pub(super) fn parts(message: &str) -> Vec<Part> {
     let mut parts = vec![];
-    divide(&message.replace("\r\n", "\n"), &mut parts);
+    divide(&message.replace("\r\n", "\n"), 0, &mut parts);
     parts
 }
 
-fn divide(message: &str, parts: &mut Vec<Part>) {
+fn divide(message: &str, depth: usize, parts: &mut Vec<Part>) {
+    if depth > MAX_DEPTH || parts.len() >= MAX_PARTS {
+        return;
+    }
     let (head, body) = match message.strip_prefix('\n') {
         Some(body) => ("", body),
         None => message.split_once("\n\n").unwrap_or((message, "")),
@@ -34,7 +43,7 @@ fn divide(message: &str, parts: &mut Vec<Part>) {
             match rest.map(str::trim_end) {
                 Some(end @ ("" | "--")) => {
                     if let Some(inner) = inner.take() {
-                        divide(&inner, parts);
+                        divide(&inner, depth + 1, parts);
                     }
                     if end == "--" {
                         return;
@@ -109,5 +118,24 @@ mod tests {
         assert_eq!(parts(message), expected);
         let single = "Content-Type: text/cloud-config\nMIME-Version: 1.0\n\na: 1\n";
         assert_eq!(parts(single), [part("text/cloud-config", "a: 1\n")]);
+    }
+
+    #[test]
+    fn nesting_and_number_of_parts_are_bounded() {
+        let open =
+            |level| format!("Content-Type: multipart/mixed; boundary=b{level}x\n\n--b{level}x\n");
+        let close = |level| format!("--b{level}x--\n");
+        let nested = |levels: usize| -> String {
+            (0..levels)
+                .map(open)
+                .chain((0..levels).rev().map(close))
+                .collect()
+        };
+        assert_eq!(parts(&nested(MAX_DEPTH)).len(), 1);
+        assert_eq!(parts(&nested(10_000)), []);
+        assert_eq!(
+            parts(&(open(0) + &"--b0x\n".repeat(1_000))).len(),
+            MAX_PARTS
+        );
     }
 }

@@ -12,15 +12,13 @@ use tokio::{
 use tracing::{Instrument, field::Empty};
 
 use super::{Call, HttpClient, Limits, Patience, change_log::Change, failed::outcome_unknown};
+use crate::error::MAX_ERROR_BODY;
 use crate::file::size_text;
 use crate::list_size::{ListSize, check_response, exceeded};
 use crate::{BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::in_words};
 
 /// The longest time for the body of an error, whose status says most already.
 const ERROR_BODY: Duration = Duration::from_secs(10);
-
-/// Maximum size of an error response. A larger body is dropped, and the error reports only the status.
-const MAX_ERROR_BODY: usize = 1 << 20;
 
 /// How one attempt failed.
 pub(super) struct Attempt {

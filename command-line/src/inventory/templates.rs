@@ -1,0 +1,97 @@
+//! Marks text from MAAS and Palette so that Ansible does not evaluate it as a Jinja template.
+
+use std::fmt::Write;
+
+use lifecycle_driver::document;
+use sdk_transport::Error;
+use sdk_transport::text::needs_escape;
+use serde_json::{Value, json};
+
+/// Returns whether Ansible would evaluate this string. A `#jinja2:` header can choose other delimiters.
+pub(super) fn is_template(text: &str) -> bool {
+    ["{{", "{%", "{#"].iter().any(|start| text.contains(start)) || text.starts_with("#jinja2:")
+}
+
+/// Wraps every template in `{"__ansible_unsafe": …}`, the mark that Ansible reads from JSON.
+pub(super) fn marked_json(mut value: Value) -> Value {
+    replace_templates(&mut value, &mut |text| json!({ "__ansible_unsafe": text }));
+    value
+}
+
+/// Writes YAML with the tag `!unsafe` on every template. Ansible does not recognize the JSON mark in YAML.
+pub(super) fn marked_yaml(mut value: Value) -> Result<String, Error> {
+    // The YAML writer has no tags, so each template is written as a placeholder first.
+    let original = value.to_string();
+    let mut placeholders = (0_u64..).map(|number| format!("unsafe{number}x"));
+    let placeholder = placeholders
+        .find(|it| !original.contains(it))
+        .unwrap_or_default();
+    let mut templates = Vec::new();
+    replace_templates(&mut value, &mut |text| {
+        templates.push(format!("!unsafe {}", double_quoted(text)));
+        json!(format!("{placeholder}{}{placeholder}", templates.len() - 1))
+    });
+    let yaml = document::write(&value)?;
+    let parts = yaml
+        .split(&placeholder)
+        .enumerate()
+        .map(|(position, part)| {
+            let index = part.parse::<usize>().ok().filter(|_| position % 2 == 1);
+            index
+                .and_then(|index| templates.get(index))
+                .map_or(part, String::as_str)
+        });
+    Ok(parts.collect())
+}
+
+fn replace_templates(value: &mut Value, replace: &mut dyn FnMut(&str) -> Value) {
+    match value {
+        Value::String(text) if is_template(text) => *value = replace(text),
+        Value::Array(items) => items
+            .iter_mut()
+            .for_each(|item| replace_templates(item, replace)),
+        Value::Object(fields) => fields
+            .values_mut()
+            .for_each(|field| replace_templates(field, replace)),
+        _ => {}
+    }
+}
+
+fn double_quoted(text: &str) -> String {
+    let mut quoted = String::new();
+    // JSON leaves some characters unescaped that YAML does not allow.
+    for character in json!(text).to_string().chars() {
+        if needs_escape(character) || matches!(character, '\u{fffe}' | '\u{ffff}') {
+            let _ = write!(quoted, "\\u{:04x}", u32::from(character));
+        } else {
+            quoted.push(character);
+        }
+    }
+    quoted
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_templates_are_marked() {
+        let variables = json!({"a": "{{ 1 }}", "b": ["{% x %}\n", "{ plain }"], "c": "unsafe0x"});
+        let expected = json!({
+            "a": {"__ansible_unsafe": "{{ 1 }}"},
+            "b": [{"__ansible_unsafe": "{% x %}\n"}, "{ plain }"],
+            "c": "unsafe0x",
+        });
+        assert_eq!(marked_json(variables.clone()), expected);
+
+        let yaml = marked_yaml(variables).unwrap();
+        assert_eq!(yaml.matches("!unsafe").count(), 2, "{yaml}");
+        for line in [
+            r#"a: !unsafe "{{ 1 }}""#,
+            r#"- !unsafe "{% x %}\n""#,
+            "c: unsafe0x",
+        ] {
+            assert!(yaml.contains(line), "{yaml}");
+        }
+    }
+}
