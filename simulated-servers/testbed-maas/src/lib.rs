@@ -507,13 +507,15 @@ impl Region {
         })
     }
 
-    /// Powers a machine on or off with its power button. MAAS shows the new state after it has queried the BMC: see [`Region::query_power`].
+    /// Powers a machine on or off, and updates the power state that MAAS stores at once. See also [`Region::press_power_button`].
     ///
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn set_power(&self, system_id: &str, on: bool) -> Result<MachineSummary, RegionError> {
         self.on_machine(system_id, |state, at| {
-            state.set_power_out_of_band(at, on);
+            state.nodes[at].set("power_state", if on { "on" } else { "off" });
+            state.nodes[at].bmc.unreported = None;
+            state.switched(at, on);
             Ok(state.summary(&state.nodes[at]))
         })
     }

@@ -514,7 +514,9 @@ impl State {
                 self.wipe_disks(at);
             }
             Act::PowerOff => self.set_power(at, false),
-            Act::PowerQueried if self.nodes[at].quirk == Quirk::NoRack => {}
+            Act::PowerQueried if self.nodes[at].quirk == Quirk::NoRack => {
+                self.schedule(at, self.timings.power_query, act);
+            }
             Act::PowerQueried => self.query_power(at),
             Act::TestSystemOff => self.test_system_off(at),
             Act::BootsFromDisk => self.nodes[at].set("netboot", false),

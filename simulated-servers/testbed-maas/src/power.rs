@@ -121,7 +121,7 @@ impl State {
     }
 
     /// Records that the hardware has powered on or off.
-    fn switched(&mut self, at: usize, is_on: bool) {
+    pub(crate) fn switched(&mut self, at: usize, is_on: bool) {
         self.nodes[at].bmc.is_shutting_down = false;
         let node = &self.nodes[at];
         let lasts = self.slow_starts.get(node.hostname()).copied();
@@ -144,7 +144,15 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if no machine has this hostname.
     pub fn shut_down(&self, hostname: &str) -> Result<(), RegionError> {
-        self.on_machine_named(hostname, |state, at| state.set_power_out_of_band(at, false))
+        self.press_power_button(hostname, false)
+    }
+
+    /// Powers a machine on or off without MAAS, which shows the old state until it queries the BMC.
+    ///
+    /// # Errors
+    /// [`RegionError`] if no machine has this hostname.
+    pub fn press_power_button(&self, hostname: &str, on: bool) -> Result<(), RegionError> {
+        self.on_machine_named(hostname, |state, at| state.set_power_out_of_band(at, on))
     }
 
     /// Makes MAAS query the BMC of a machine now, so that its stored power state is current.

@@ -304,8 +304,8 @@ fn set_power(shared: &Shared, hostname: &str, body: &[u8]) -> Answer {
     if let Some(is_reachable) = change.reachable {
         region.lose_power_controller(hostname, !is_reachable);
     }
-    if let (Some(is_on), Some(machine)) = (change.on, region.machine_named(hostname)) {
-        let switched = region.set_power(&machine.system_id, is_on);
+    if let Some(is_on) = change.on {
+        let switched = region.press_power_button(hostname, is_on);
         switched.map_err(|error| refused(StatusCode::NOT_FOUND, error.message))?;
     }
     done(|| ())

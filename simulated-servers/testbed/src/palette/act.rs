@@ -197,13 +197,11 @@ impl State {
             Verb::PowerOn { node } => {
                 let system_id = self.node_mut(uid, node)?.system_id.clone();
                 region.set_power(&system_id, true)?;
-                region.query_power(&system_id)?;
             }
             Verb::PowerCycle { node } => {
                 let system_id = self.node_mut(uid, node)?.system_id.clone();
                 region.set_power(&system_id, false)?;
                 region.set_power(&system_id, true)?;
-                region.query_power(&system_id)?;
             }
             Verb::ApplyInPlace {
                 node,

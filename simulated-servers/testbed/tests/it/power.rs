@@ -40,7 +40,6 @@ async fn a_request_says_whose_power_it_has_cut() {
         maas.put_json(&path, &power).await;
         for is_on in [false, true] {
             region.set_power(&id, is_on).unwrap();
-            region.query_power(&id).unwrap();
             let expected = (is_on && is_cut).then(|| "node03".to_owned());
             let told = format!("{kind}: {op} {form} while it is on: {is_on}");
             assert_eq!(act(op, form).await, expected, "{told}");
