@@ -12,6 +12,7 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use crate::look::count;
+use crate::loss_limit::LossLimit;
 use crate::{NodeSeen, Problem, ResourceKind};
 
 /// The code of the error with which an operation ends that would need more than was agreed to.
@@ -121,6 +122,9 @@ pub struct Agreement {
     pub lost: Vec<Lost>,
     /// Machines that were taken before and do not serve yet: they may be installed or given back.
     pub unfinished: Vec<Lost>,
+    /// System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub staying: Vec<String>,
     /// Where Palette or Cluster API chooses the nodes that go: how many of which pool.
     pub chosen: BTreeMap<String, u32>,
     /// How many machines may be taken for which pool, whichever these are.
@@ -140,6 +144,7 @@ impl Agreement {
             uid: None,
             lost: Vec::new(),
             unfinished: Vec::new(),
+            staying: Vec::new(),
             chosen: BTreeMap::new(),
             taken: BTreeMap::new(),
         }
@@ -215,6 +220,7 @@ impl Agreement {
     pub(crate) fn sealed(mut self) -> Self {
         self.lost.sort();
         self.unfinished.sort();
+        self.staying.sort();
         self.id = self.checksum();
         self
     }
@@ -243,6 +249,11 @@ impl Agreement {
     pub(crate) fn names(&self, now: &Lost) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
         named.any(|then| then.is(now))
+    }
+
+    /// Whether this may be lost although it is in use.
+    pub(crate) fn allows_loss_of(&self, now: &Lost) -> bool {
+        self.names(now) && !self.staying.contains(&now.uid)
     }
 
     /// Whether it is meant for what is about to be done.
@@ -308,7 +319,7 @@ impl Agreement {
             (Some(_), None) => more.push(format!("{name} is gone")),
             _ => {}
         }
-        let lost = needed.lost.iter().filter(|it| !self.names(it));
+        let lost = needed.lost.iter().filter(|it| !self.allows_loss_of(it));
         more.extend(lost.map(Lost::would_go));
         for (pool, count) in &needed.chosen {
             let agreed = self.chosen.get(pool).copied().unwrap_or(0);
@@ -394,16 +405,15 @@ impl Bounds {
         of_document: Option<Pct>,
         then: &str,
     ) -> Option<Error> {
-        let (name, lost) = (&needed.name, needed.machines_lost());
-        let limit = self
-            .max_lost
-            .or(of_document)
-            .filter(|limit| lost > limit.down(in_use))?;
-        let message = format!(
-            "{name} would lose {lost} of {in_use} machines in use, and `max_lost` allows {limit}; {then}"
-        );
-        let error = Error::refused(TOO_MANY_LOST, message);
-        Some(error.with_hint("if that is meant, raise `max_lost` for this call"))
+        let limit = self.loss_limit(of_document)?;
+        let checked = limit.check(&needed.name, needed.machines_lost(), in_use, then);
+        checked.err()
+    }
+
+    /// The limit that applies: that of the call, or else that of the document.
+    pub(crate) fn loss_limit(&self, of_document: Option<Pct>) -> Option<LossLimit> {
+        let of_call = self.max_lost.map(LossLimit::Call);
+        of_call.or(of_document.map(LossLimit::Document))
     }
 }
 

@@ -48,6 +48,7 @@ mod holder;
 mod kubernetes;
 mod late;
 mod look;
+mod loss_limit;
 mod machine_failures;
 mod maintenance;
 #[cfg(feature = "cluster-api-and-pools")]

@@ -192,7 +192,8 @@ pub use machine::{
     Gateway, HardwareInfo, HugePages, Machine, MachineChange, MachineFilter, MachineHandle,
     MachineUpdate, Machines, NodeStatus, NumaNode, Outcome, PowerOffOptions, PowerOnOptions,
     PowerParameters, PowerState, RESERVING_TAG, ReleaseOptions, ScriptStatus, StorageLayout,
-    StorageLayoutOptions, TestOptions, UserData, reserved_by, user_data_problems,
+    StorageLayoutOptions, TestOptions, UserData, reserved_by, user_data_error, user_data_problems,
+    user_data_size_error,
 };
 pub use network::{ConnectedMac, Network, Networks};
 pub use node::{Nodes, Service};

@@ -9,6 +9,7 @@ use super::rollout::ClusterApiRollout;
 use super::stages::Work;
 use crate::approval::{ASKS_AGAIN, STILL_APPROVED, Unapproved, in_words, needed, not_noted};
 use crate::look::count;
+use crate::loss_limit::ClusterLosses;
 use crate::operation::{Operation, Reporter};
 use crate::problem::refused_all;
 use crate::{AppliedCluster, ApplyOptions, Written};
@@ -86,7 +87,13 @@ impl ClusterApiDriver {
         let before = self.look(&work.seen, &Default::default()).await?;
         let (changes, warnings) = (work.changes.clone(), work.warnings.clone());
         let approved = work.replacement(written.document()).0.to_string();
+        let (limit, planned) = (
+            self.bounds.loss_limit(document.max_lost),
+            needed.machines_lost(),
+        );
+        let losses = ClusterLosses::new(limit, planned, in_use, work.pools_now(document));
         let mut rollout = ClusterApiRollout::new(self, written, work, before);
+        rollout.losses = losses;
         rollout.approved = approved;
         rollout.place = place;
         rollout.finish(report).await?;

@@ -18,6 +18,7 @@ use crate::changes::changed_by_others;
 use crate::delete::being_deleted;
 use crate::follow::reconcile;
 use crate::look::Look;
+use crate::loss_limit::ClusterLosses;
 use crate::operation::Reporter;
 use crate::problem::refused_all;
 use crate::{Resource, Written};
@@ -45,6 +46,7 @@ pub(super) struct ClusterApiRollout<'a> {
     pub(super) approved: String,
     /// Where the cluster is, for what somebody has agreed to.
     pub(super) place: Place,
+    pub(super) losses: ClusterLosses,
     /// The names of the objects that were applied, and the objects of each stage.
     pub(super) applied: BTreeSet<String>,
     stages: Vec<Vec<Object>>,
@@ -83,6 +85,7 @@ impl<'a> ClusterApiRollout<'a> {
             enough: 1,
             approved: String::new(),
             place: Place::default(),
+            losses: ClusterLosses::default(),
             applied: BTreeSet::new(),
             stages: Vec::new(),
         }
@@ -211,6 +214,7 @@ impl ClusterApiRollout<'_> {
         let needed = work.needed(document, self.place.clone());
         let (replacement, _) = work.replacement(document);
         let is_begun = !self.stages.is_empty() || replacement.is_approved_by(work.seen.approved());
+        self.losses.check(&needed.name, &work.pools_now(document))?;
         let now = is_begun.then(|| work.pools_now(document));
         self.driver.bounds.permit(&needed, now)
     }

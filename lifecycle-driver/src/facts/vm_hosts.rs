@@ -69,8 +69,8 @@ impl Room<'_> {
 /// [`Refused`](ErrorKind::Refused) by a MAAS that has none any more; those of the client.
 pub(crate) async fn list(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
     match maas.vm_hosts().list().await {
-        Err(error) if error.kind() == ErrorKind::NotFound => {
-            let message = "this MAAS has no VM hosts: MAAS 3 was the last one that had";
+        Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Gone) => {
+            let message = "this MAAS has no VM hosts: support for them ended with MAAS 3.8";
             let refused = Error::refused(Code::Unsupported.as_str(), message);
             Err(refused.with_hint("leave out `vm_hosts` and `on_vm_hosts`"))
         }

@@ -20,6 +20,7 @@ use crate::changes::changed_by_others;
 use crate::compare::Recorder;
 use crate::follow::reconcile;
 use crate::look::Look;
+use crate::loss_limit::ClusterLosses;
 use crate::operation::Reporter;
 use crate::palette::part::call::Call;
 use crate::palette::part::sending::Sending;
@@ -41,6 +42,7 @@ pub(super) struct UpdateRollout<'a> {
     driver: &'a Driver,
     written: Written<'a>,
     pub(super) approval: Approval,
+    losses: ClusterLosses,
     pub(super) watch: Watch<'a>,
     pub(super) recorder: Recorder,
     goal: UpdateGoal,
@@ -101,8 +103,13 @@ impl<'a> UpdateRollout<'a> {
         }
         let mut watch = Watch::of(driver, written.name(), &planned_update.present);
         watch.also(planned_update.target.pools().map(|pool| pool.id.clone()));
+        let document = written.document();
+        let planned = driver.needed_for(document, planned_update).machines_lost();
+        let limit = driver.bounds.loss_limit(document.max_lost);
+        let (in_use, pools) = (planned_update.in_use(), planned_update.pools_now());
         Self {
             approval,
+            losses: ClusterLosses::new(limit, planned, in_use, pools),
             ..Self::with(driver, written, watch, goal, look)
         }
     }
@@ -146,6 +153,7 @@ impl<'a> UpdateRollout<'a> {
     ) -> Self {
         Self {
             recorder: Recorder::new(written.name(), look),
+            losses: ClusterLosses::default(),
             driver,
             written,
             approval: Approval::default(),
@@ -247,6 +255,7 @@ impl<'a> UpdateRollout<'a> {
     fn permit(&self, all: &PlannedUpdate) -> Result<Permit, Error> {
         let needed = self.driver.needed_for(self.written.document(), all);
         let is_begun = self.is_created || !self.sent.is_empty() || all.is_begun();
+        self.losses.check(&needed.name, &all.pools_now())?;
         let now = is_begun.then(|| all.pools_now());
         self.driver.bounds.permit(&needed, now)
     }

@@ -4,9 +4,10 @@ use std::borrow::Cow;
 
 use lifecycle_core::spec::MachinePool;
 use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
-use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerOnOptions};
+use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
+use super::addresses;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::marks::{
@@ -86,13 +87,7 @@ impl Poll<'_> {
                 let given = template.map(|template| (template, *erase));
                 Box::pin(self.give_away(machine, given)).await
             }
-            (Verb::PowerOn { .. }, Some(machine)) => {
-                if driver.still_ours(seen, machine).await?.is_some() {
-                    let machine = driver.maas.machine(&machine.system_id);
-                    machine.power_on(&PowerOnOptions::new()).await?;
-                }
-                Ok(())
-            }
+            (Verb::PowerOn { .. }, Some(machine)) => Box::pin(self.power_on(machine)).await,
             (Verb::DeleteNodeObject { node }, _) => match &seen.workers {
                 Some(workers) => workers.delete(node).await,
                 None => Ok(()),
@@ -100,6 +95,24 @@ impl Poll<'_> {
             // Workers have nothing of the other actions, and a machine that is gone needs nothing.
             _ => Ok(()),
         }
+    }
+
+    /// Powers on a member that MAAS shows as off, unless its BMC reports otherwise.
+    async fn power_on(&mut self, machine: &Machine) -> Result<(), Error> {
+        let driver = self.driver;
+        let Some(now) = driver.still_ours(self.seen, machine).await? else {
+            return Ok(());
+        };
+        let handle = driver.maas.machine(&now.system_id);
+        if handle.query_power_state().await? != PowerState::Off {
+            return Ok(());
+        }
+        addresses::secure(driver, &now, self.report).await?;
+        addresses::stop_tracking(driver, &now).await?;
+        let step = format!("switching {} on", now.hostname);
+        self.report.begin(step).await;
+        self.kept.unagreed.has_acted();
+        driver.gate().power_on_if_off(&now).await.map(drop)
     }
 
     /// Notes a moment that the engine wants to know later.
@@ -293,7 +306,8 @@ impl PoolDriver {
             .agent_name([agent_name]);
         let found = self.machines(&filter).await?;
         let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE);
-        Ok(found.iter().any(|machine| !is_marked(machine)))
+        let caller = self.identity.caller(&found).await?;
+        Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
     }
 
     /// The machine as it is now, if it is still held for the same node as when it was seen: others use the same key of MAAS.
@@ -307,6 +321,9 @@ impl PoolDriver {
         let Some(now) = now.filter(|now| is_same_node(machine, now)) else {
             return Ok(None);
         };
+        if !self.identity.owns(&now).await? {
+            return Ok(None);
+        }
         if now.workload_annotations.contains_key(NODE) {
             return Ok(Some(now));
         }
@@ -314,7 +331,8 @@ impl PoolDriver {
         let filter = MachineFilter::new()
             .system_id([system_id.clone()])
             .agent_name([marks::agent_name(&seen.name)]);
-        Ok(self.machines(&filter).await?.into_iter().next())
+        let mut found = self.machines(&filter).await?.into_iter();
+        Ok(found.find(|it| it.owner == now.owner))
     }
 
     /// Writes on a machine unless it has changed hands since it was seen. A locked one takes no notes, and is left as it is.

@@ -1,5 +1,7 @@
 //! The codes of errors and warnings that only pools have.
 
+/// An automatic IP address of a running system was reserved after MAAS released it.
+pub(super) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
 /// A function that a program gave to the driver has failed.
 pub(super) const HOOK_FAILED: &str = "E_HOOK_FAILED";
 /// The engine leaves a machine as it is because of what an operator did to it.
@@ -12,6 +14,8 @@ pub(super) const OTHER_CLUSTER: &str = "E_OTHER_CLUSTER";
 pub(super) const OTHER_DOCUMENT: &str = "E_OTHER_DOCUMENT";
 /// Somebody else is at work.
 pub(super) const OTHER_PROGRAM: &str = "W_OTHER_PROGRAM";
+/// Machines of another MAAS user claim to be members.
+pub(super) const OTHER_USER: &str = "W_OTHER_USER";
 /// A server could not be taken out of service, or did not come back.
 pub(super) const NOT_SERVICED: &str = "E_NOT_SERVICED";
 /// What runs on a machine that goes is not started again.
@@ -28,7 +32,11 @@ pub(super) const TESTS_FAILED: &str = "W_TESTS_FAILED";
 pub(super) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 
 /// The codes that only pools have, with what they mean.
-pub const CODES: [(&str, &str); 13] = [
+pub const CODES: [(&str, &str); 15] = [
+    (
+        ADDRESS_RESERVED,
+        "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",
+    ),
     (
         HOOK_FAILED,
         "A function or command that is called for machines of a pool has failed.",
@@ -54,6 +62,10 @@ pub const CODES: [(&str, &str); 13] = [
         "Another program applies another document with the same name to the same pools.",
     ),
     (OTHER_PROGRAM, "Another program works on the same pools."),
+    (
+        OTHER_USER,
+        "Machines of another MAAS user are annotated as members of your machine pools. They are ignored.",
+    ),
     (
         PODS_END,
         "Pods without a controller run on a machine that is drained: nobody starts them again.",

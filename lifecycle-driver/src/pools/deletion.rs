@@ -13,12 +13,16 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::gate::Unagreed;
 use super::goal::PoolsGoal;
+use super::locks::check_unlocked;
 use super::others::NOTHING;
 use super::rollout::{PoolsRollout, STUCK};
 use super::seen::Seen;
 use crate::delete::DeletionPreview;
 use crate::operation::Reporter;
 use crate::{Agreement, Operation, Problem, Purpose};
+
+/// How the errors end that stop a deletion before it starts.
+const NOT_RELEASED: &str = "nothing is given back";
 
 /// Pools whose machines were given back; without machines, what an earlier run had left of them is gone.
 #[plain]
@@ -85,13 +89,14 @@ impl PoolDriver {
         file: Option<&'a PoolsFile>,
     ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
         Box::pin(async move {
-            let seen = Seen::look(self, name, None).await?;
+            let seen = Seen::look(self, name, None).await?.or_foreign();
             let mut blockers = match seen.held().and_then(|_| seen.check_maintenance()) {
                 Ok(()) => Vec::new(),
                 Err(error) => vec![Problem::of_error(&error)],
             };
-            let notes = self.check_notes(seen.held_machines(), "nothing is given back");
-            blockers.extend(notes.await.err().iter().map(Problem::of_error));
+            let owned = seen.check_owner(NOT_RELEASED);
+            let unlocked = owned.and_then(|()| check_unlocked(seen.held_machines(), NOT_RELEASED));
+            blockers.extend(unlocked.err().iter().map(Problem::of_error));
             if let Some(file) = file.filter(|file| file.document.kubernetes.is_some()) {
                 blockers.extend(self.preview(&emptied(file)).await?.blockers);
             }
@@ -118,8 +123,7 @@ impl PoolDriver {
         let Some(machines) = self.to_release(&seen).await? else {
             return Ok(ReleasedPools::left_over(name));
         };
-        self.check_notes(seen.held_machines(), "nothing is given back")
-            .await?;
+        check_unlocked(seen.held_machines(), NOT_RELEASED)?;
         let needed = self.to_delete(&seen).sealed();
         self.bounds.check(&needed, needed.machines_lost(), None)?;
         let unagreed = Unagreed::compare(self.bounds.agreed.as_deref(), &needed, &seen);
@@ -135,6 +139,7 @@ impl PoolDriver {
         let mut kept = BetweenPolls::default();
         kept.record.provisioned_ms = Some(began);
         kept.unagreed = unagreed;
+        kept.losses.ignore_document_limit();
         let goal = PoolsGoal {
             fingerprint: NOTHING.to_owned(),
             ..PoolsGoal::without_document(spec)
@@ -155,6 +160,7 @@ impl PoolDriver {
     /// [`NotFound`](ErrorKind::NotFound) if there is nothing of these pools, [`StateConflict`](ErrorKind::StateConflict) if somebody works on one.
     async fn to_release(&self, seen: &Seen) -> Result<Option<Vec<String>>, Error> {
         let name = &seen.name;
+        seen.check_owner(NOT_RELEASED)?;
         let machines = match seen.held() {
             Err(_) if self.forget(name).await? => return Ok(None),
             held => held?,

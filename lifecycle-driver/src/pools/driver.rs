@@ -5,6 +5,7 @@ use maas_client::{Client, Machine, MachineFilter};
 use sdk_transport::{Clock, Error};
 
 use super::hooks::{Hook, Hooks, hook_setters};
+use super::ownership::Identity;
 use crate::agreement::Bounds;
 use crate::{NodeSeen, WatchOptions};
 
@@ -14,6 +15,7 @@ use crate::{NodeSeen, WatchOptions};
 #[derive(Clone, Debug)]
 pub struct PoolDriver {
     pub(crate) maas: Client,
+    pub(super) identity: Identity,
     pub(super) clock: Clock,
     pub(super) policy: Policy,
     pub(crate) watch: WatchOptions,
@@ -53,6 +55,7 @@ impl PoolDriver {
         };
         Self {
             clock: maas.server_clock(),
+            identity: Identity::new(maas.clone()),
             maas,
             policy,
             watch: WatchOptions::default(),

@@ -1,44 +1,72 @@
-//! What machines do at their first boot: whether cloud-init understands it, before any is installed with it.
+//! Checks the user data of each pool before any machine is released or deployed for it.
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Code, Plan, Severity};
-use maas_client::user_data_problems;
+use lifecycle_core::{Code, Plan, World};
+use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use crate::Problem;
+use crate::problem::refused_all;
 use crate::turnover::does;
 
-/// What a text begins with that is meant for cloud-init alone. Images of other systems may have programs that read something else.
-const FOR_CLOUD_INIT: &str = "#cloud-config";
-
-/// What cloud-init would leave out of each pool's `user_data`, which is in `texts`. It is an error where a machine would be installed with it: nobody could
-/// log in to that.
+/// The problems in each pool's user data, which is in `texts`. Unusable data is an error if a machine may be deployed with it.
 pub(super) fn left_out(
     file: &PoolsFile,
     texts: &BTreeMap<String, String>,
     plan: &Plan,
+    world: &World,
 ) -> Vec<Problem> {
     let mut problems = Vec::new();
     for (index, pool) in file.document.pools.iter().enumerate() {
         let Some(text) = texts.get(&pool.name) else {
             continue;
         };
-        let is_installed = does(plan, "deploy", &pool.name);
-        let is_fatal = text.trim_start().starts_with(FOR_CLOUD_INIT) && is_installed;
-        let path = format!("/pools/{index}/user_data");
-        problems.extend(user_data_problems(text).into_iter().map(|what| {
-            let message = format!("`user_data` of {} {what}", pool.name);
-            let mut problem = Problem::new(Code::Invalid, &path, message).located(&file.positions);
-            if !is_fatal {
-                problem.severity = Severity::Warning;
-            }
-            problem
+        let may_deploy = does(plan, "deploy", &pool.name) || is_unfinished(world, &pool.name);
+        let is_fatal = may_deploy && user_data_error(text).is_some();
+        problems.extend(user_data_problems(text).iter().map(|what| match is_fatal {
+            true => problem(file, index, what),
+            false => problem(file, index, what).into_warning(),
         }));
     }
     problems
+}
+
+/// Rejects user data that MAAS cannot accept, before a run spends time on planning with it.
+///
+/// # Errors
+/// [`Refused`](sdk_transport::ErrorKind::Refused) for each pool that would deploy such data.
+pub(super) fn check_size(file: &PoolsFile) -> Result<(), Error> {
+    let texts = file.user_data()?;
+    let pools = file.document.pools.iter().enumerate();
+    let problems = pools
+        .filter(|(_, pool)| pool.size > 0)
+        .filter_map(|(index, pool)| {
+            let what = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
+            Some(problem(file, index, &what))
+        });
+    match &*problems.collect::<Vec<_>>() {
+        [] => Ok(()),
+        problems => Err(refused_all(problems)),
+    }
+}
+
+fn problem(file: &PoolsFile, index: usize, what: &str) -> Problem {
+    let message = format!("`user_data` of {} {what}", file.document.pools[index].name);
+    let path = format!("/pools/{index}/user_data");
+    Problem::new(Code::Invalid, path, message).located(&file.positions)
+}
+
+/// Whether a pool has fewer up-to-date machines than its size. A watch deploys the rest later, even if no plan can do so now.
+fn is_unfinished(world: &World, pool: &str) -> bool {
+    let mut specs = world.desired.clusters.iter().filter_map(|it| it.pool(pool));
+    specs.any(|spec| {
+        let nodes = world.observed.nodes.iter().filter(|node| node.pool == pool);
+        let up_to_date = nodes.filter(|node| node.revision.as_ref() == Some(&spec.revision));
+        up_to_date.count() < spec.size as usize
+    })
 }
 
 impl PoolDriver {

@@ -1,5 +1,6 @@
 //! Pools are watched until their last machine is gone. Nothing is changed.
 
+use std::collections::BTreeSet;
 use std::convert::Infallible;
 
 use futures_util::future::BoxFuture;
@@ -19,7 +20,10 @@ impl PoolDriver {
     /// # Errors
     /// Those of the client.
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
-        Box::pin(async move { Ok(Seen::look(self, name, None).await?.shown_with_state()) })
+        Box::pin(async move {
+            let seen = Seen::look_and_warn(self, name).await?;
+            Ok(seen.or_foreign().shown_with_state())
+        })
     }
 
     /// Reports what the machines of these pools are like now and each change from there on, until the last one is gone. At rest it makes one cheap call for
@@ -36,6 +40,8 @@ impl PoolDriver {
                 name: &name,
                 last: Look::default(),
                 newest: None,
+                follows_own: None,
+                warned: BTreeSet::new(),
             };
             let options = without_end(&driver.watch);
             Box::pin(reconcile(&mut following, &driver.clock, &options, &report)).await
@@ -49,6 +55,10 @@ struct Following<'a> {
     last: Look,
     /// The newest event of MAAS that was seen.
     newest: Option<i64>,
+    /// Whether the caller owned members at the first poll. The stream then ends with the last of them, whatever other users have.
+    follows_own: Option<bool>,
+    /// The messages of warnings that were reported.
+    warned: BTreeSet<String>,
 }
 
 impl Backend for Following<'_> {
@@ -59,7 +69,19 @@ impl Backend for Following<'_> {
         if self.newest.is_none() {
             changed_since(&self.driver.maas, &mut self.newest).await?;
         }
-        let mut look = self.driver.status(self.name).await?;
+        let seen = Seen::look(self.driver, self.name, None).await?;
+        let has_members = !seen.owners.is_empty();
+        if *self.follows_own.get_or_insert(has_members) {
+            for warning in seen.foreign_warnings() {
+                if self.warned.insert(warning.message.clone()) {
+                    report.warn(warning);
+                }
+            }
+        }
+        let mut look = match self.follows_own {
+            Some(true) => seen.shown_with_state(),
+            _ => seen.or_foreign().shown_with_state(),
+        };
         // Pools that are not paused have no word for their state.
         look.state.get_or_insert_with(|| "Active".to_owned());
         for change in look.changes(&self.last) {

@@ -1,16 +1,19 @@
-//! Each act that takes, installs, gives back or switches off a machine passes here: where somebody has agreed to a plan, nothing else is done.
+//! Guards around every call that allocates, deploys, releases, tests or powers a machine.
+//!
+//! The machine is read again first: the caller must own it, and a saved plan must cover it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Action, ClusterSpec, Plan, Verb};
 use maas_client::{
     AllocateOptions, Client, DeployOptions, Machine, MachineHandle, NodeStatus, PowerOffOptions,
-    ReleaseOptions, TestOptions,
+    PowerOnOptions, PowerState, ReleaseOptions, TestOptions,
 };
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
 use super::marks::{AGREED, CREATED, JOINED, LEAVING, NODE, moment};
+use super::ownership::Identity;
 use super::seen::{RETURNING, Seen};
 use crate::agreement::{Agreement, Lost, Place, plan_changed};
 use crate::{ResourceKind, agreement};
@@ -21,6 +24,7 @@ impl PoolDriver {
     pub(super) fn gate(&self) -> Gate<'_> {
         Gate {
             maas: &self.maas,
+            identity: &self.identity,
             agreed: self.bounds.agreed.as_deref(),
         }
     }
@@ -34,31 +38,76 @@ impl PoolDriver {
 #[derive(Clone, Copy)]
 pub(super) struct Gate<'a> {
     maas: &'a Client,
+    identity: &'a Identity,
     agreed: Option<&'a Agreement>,
 }
 
 #[expect(clippy::disallowed_methods, reason = "everybody else has to pass here")]
 impl Gate<'_> {
-    /// Whether a machine may be installed, given back or switched off: it is named, or was taken under the same agreement.
-    pub(super) fn covers(&self, machine: &Machine) -> bool {
+    /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
+    ///
+    /// A machine that was allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
+    fn covers(&self, machine: &Machine, has_been_ready: bool) -> bool {
         let Some(agreed) = self.agreed else {
             return true;
         };
+        if has_been_ready {
+            return agreed.allows_loss_of(&as_lost(machine, None));
+        }
         let notes = &machine.workload_annotations;
-        // Whoever allocated it was stopped before it wrote anything on it.
+        // The process that allocated it stopped before it wrote the annotations.
         let is_nameless = machine.status == NodeStatus::Allocated && !notes.contains_key(NODE);
         is_nameless || is_taken_under(machine, agreed) || agreed.names(&as_lost(machine, None))
     }
 
-    /// The calls for a machine, if it is covered.
-    fn handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
+    /// Reads the machine again, and fails unless the caller owns it.
+    async fn owned(&self, machine: &Machine) -> Result<Machine, Error> {
+        let now = self.maas.machine(&machine.system_id).get().await?;
+        if self.identity.owns(&now).await? {
+            return Ok(now);
+        }
+        let owner = now.owner.as_deref().unwrap_or("no user");
+        let message = format!(
+            "skipping {}: it now belongs to {owner} in MAAS",
+            now.hostname
+        );
+        Err(Error::new(ErrorKind::StateConflict, message))
+    }
+
+    /// The handle of a machine that the caller owns and the saved plan covers.
+    async fn handle(&self, machine: &Machine) -> Result<MachineHandle, Error> {
+        let now = self.owned(machine).await?;
+        let has_joined = now.workload_annotations.contains_key(JOINED);
         match self.agreed {
-            Some(agreed) if !self.covers(machine) => {
+            Some(agreed) if !self.covers(machine, has_joined) => {
                 let more = [as_lost(machine, None).would_go()];
                 Err(plan_changed(&agreed.name, &more, "it stays as it is"))
             }
             _ => Ok(self.maas.machine(&machine.system_id)),
         }
+    }
+
+    /// Powers a machine on if its BMC reports that it is off. Returns whether it was off.
+    ///
+    /// The power state that MAAS stores can be five minutes old, and IPMI power-cycles a machine that is already on.
+    pub(super) async fn power_on_if_off(&self, machine: &Machine) -> Result<bool, Error> {
+        self.owned(machine).await?;
+        let handle = self.maas.machine(&machine.system_id);
+        let is_off = handle.query_power_state().await? == PowerState::Off;
+        if is_off {
+            handle.power_on(&PowerOnOptions::new()).await?;
+        }
+        Ok(is_off)
+    }
+
+    /// Returns a machine from Failed testing to Deployed.
+    pub(super) async fn override_failed_testing(
+        &self,
+        machine: &Machine,
+    ) -> Result<Machine, Error> {
+        self.owned(machine).await?;
+        let handle = self.maas.machine(&machine.system_id);
+        handle.override_failed_testing(None).await
     }
 
     /// How many machines were agreed to is looked at when it is decided to take one.
@@ -71,7 +120,7 @@ impl Gate<'_> {
         machine: &Machine,
         options: &DeployOptions,
     ) -> Result<Machine, Error> {
-        self.handle(machine)?.deploy(options).await
+        self.handle(machine).await?.deploy(options).await
     }
 
     pub(super) async fn release(
@@ -79,7 +128,7 @@ impl Gate<'_> {
         machine: &Machine,
         options: &ReleaseOptions,
     ) -> Result<Machine, Error> {
-        self.handle(machine)?.release(options).await
+        self.handle(machine).await?.release(options).await
     }
 
     pub(super) async fn test(
@@ -87,7 +136,7 @@ impl Gate<'_> {
         machine: &Machine,
         options: &TestOptions,
     ) -> Result<Machine, Error> {
-        self.handle(machine)?.test(options).await
+        self.handle(machine).await?.test(options).await
     }
 
     pub(super) async fn power_off(
@@ -95,16 +144,25 @@ impl Gate<'_> {
         machine: &Machine,
         options: &PowerOffOptions,
     ) -> Result<Option<Machine>, Error> {
-        self.handle(machine)?.power_off(options).await
+        self.handle(machine).await?.power_off(options).await
     }
 
     pub(super) async fn mark_broken(&self, machine: &Machine, why: &str) -> Result<Machine, Error> {
-        self.handle(machine)?.mark_broken(Some(why)).await
+        self.handle(machine).await?.mark_broken(Some(why)).await
     }
 }
 
 fn is_taken_under(machine: &Machine, agreed: &Agreement) -> bool {
     machine.workload_annotations.get(AGREED) == Some(&agreed.id)
+}
+
+/// Whether a member has ever been ready. A deployed machine counts unless its ready check is failing, because it may have been in use while no
+/// controller was running to record that.
+fn has_been_ready(machine: &Machine, seen: &Seen) -> bool {
+    let unready = seen.unready.get(&machine.system_id);
+    let is_failing = unready.is_some_and(|it| !it.is_blameless());
+    machine.workload_annotations.contains_key(JOINED)
+        || machine.status == NodeStatus::Deployed && !is_failing
 }
 
 /// Whether it does what it was taken for. One that is on its way in or out does not.
@@ -131,6 +189,9 @@ impl Agreement {
             if !serves(machine) {
                 // Its installation is still to come.
                 let installation = None;
+                if !goes(machine) {
+                    self.staying.push(machine.system_id.clone());
+                }
                 self.unfinished.push(Lost {
                     installation,
                     ..named
@@ -194,12 +255,7 @@ impl Unagreed {
         let Some(agreed) = agreed else {
             return Self::default();
         };
-        let is_new = |it: &&Lost| {
-            let machine = seen.machine(&it.uid);
-            machine.is_none_or(|machine| !is_taken_under(machine, agreed))
-        };
         let mut with_earlier = needed.clone();
-        with_earlier.lost = needed.lost.iter().filter(is_new).cloned().collect();
         let counts = counts(agreed, seen, &BTreeSet::new());
         for (pool, count) in &mut with_earlier.taken {
             *count += counts.get(pool).map_or(0, |it| it.taken);
@@ -238,7 +294,7 @@ impl Unagreed {
                 (Verb::Allocate { .. }, _) if count.taken >= count.may_take => {
                     format!("another machine for {pool}")
                 }
-                (_, Some(machine)) if !gate.covers(machine) => {
+                (_, Some(machine)) if !gate.covers(machine, has_been_ready(machine, seen)) => {
                     as_lost(machine, Some(&pool.to_owned())).would_go()
                 }
                 (Verb::Allocate { .. }, _) => {

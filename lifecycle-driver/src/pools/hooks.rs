@@ -124,6 +124,16 @@ pub(super) struct HookRuns {
 }
 
 impl HookRuns {
+    /// Whether [`HookRuns::is_done`] would call the hook now.
+    pub(super) fn is_due(&self, hook: Hook, hooks: &Hooks, system_id: &str, now: Millis) -> bool {
+        hooks.has(hook)
+            && match self.runs.get(&(hook, system_id.to_owned())) {
+                Some(Run::Done | Run::Running { .. }) => false,
+                Some(Run::Failed { again_ms, .. }) => now >= *again_ms,
+                None => true,
+            }
+    }
+
     /// Whether the hook has gone through for this machine. Begins it if it has not run, or failed some time ago.
     pub(super) fn is_done(
         &mut self,

@@ -254,8 +254,12 @@ impl PoolDriver {
             return error;
         };
         let is_member = now.iter().any(|it| it.tag_names.contains(&note.pool));
+        let Ok(caller) = self.identity.caller(&ours).await else {
+            return error;
+        };
         // Another program of these pools may have been faster.
-        if is_member || !ours.is_empty() || self.erase_note(note).await.is_err() {
+        let is_ours = ours.iter().any(|machine| caller.owns(machine));
+        if is_member || is_ours || self.erase_note(note).await.is_err() {
             return error;
         }
         if now.is_empty() || chosen.listed.is_empty() {

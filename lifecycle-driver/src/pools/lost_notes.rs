@@ -115,6 +115,7 @@ impl PoolDriver {
         Ok(traces)
     }
 
+    /// The latest event of this type, if the caller caused it.
     pub(super) async fn last_event(
         &self,
         system_id: &str,
@@ -125,7 +126,10 @@ impl PoolDriver {
             .level("DEBUG")
             .limit(1000);
         let mut events = self.maas.events().query(&filter).await?.events.into_iter();
-        Ok(events.find(|event| event.kind == kind))
+        match events.find(|event| event.kind == kind) {
+            Some(event) if self.identity.caused(&event).await? => Ok(Some(event)),
+            _ => Ok(None),
+        }
     }
 }
 

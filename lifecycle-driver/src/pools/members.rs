@@ -84,7 +84,11 @@ impl PoolDriver {
             match self.maas.machines().list(&own).await {
                 // There is no such tag yet.
                 Err(error) if error.kind() == ErrorKind::BadRequest => {}
-                own => seen.take_ours(own?.complete()?),
+                listed => {
+                    let claimed = listed?.complete()?;
+                    let caller = self.identity.caller(&claimed).await?;
+                    seen.take_claimed(claimed, &caller);
+                }
             }
         }
         Ok(())
@@ -160,7 +164,13 @@ impl PoolDriver {
     /// Removes the tags of pools that are gone. Whether there were any.
     pub(super) async fn forget(&self, name: &str) -> Result<bool, Error> {
         let mut has_any = false;
-        for tag in self.tags_of(name).await? {
+        let mut tags = self.tags_of(name).await?;
+        if !tags.is_empty() {
+            // Another user's machine pools of the same name depend on their tags.
+            let foreign = Seen::look(self, name, None).await?.foreign;
+            tags.retain(|tag| !foreign.machines().any(|it| it.tag_names.contains(tag)));
+        }
+        for tag in tags {
             let deleted = match self.move_notes(&tag).await {
                 Ok(()) => self.maas.tags().delete(&tag).await.map(drop),
                 failed => failed,

@@ -3,6 +3,7 @@
 //! MAAS is the only memory. While a machine is ours, `agent_name` and workload annotations say whose it is, so that any process can go on from there.
 
 mod act;
+mod addresses;
 mod between_polls;
 mod candidates;
 mod check;
@@ -20,6 +21,8 @@ mod hooks;
 mod kept_disks;
 mod kubernetes;
 mod left_alone;
+mod locks;
+mod losses;
 mod lost_notes;
 pub(crate) mod marks;
 mod members;
@@ -30,6 +33,7 @@ mod news;
 mod operator;
 mod others;
 mod overview;
+mod ownership;
 mod poll;
 mod preview;
 mod program;
@@ -46,6 +50,7 @@ mod scale;
 mod scripts;
 mod seen;
 mod service;
+mod snapshot;
 mod template;
 mod unfit;
 mod unready;
@@ -53,7 +58,6 @@ mod unreturned;
 mod watch;
 mod whose;
 mod world;
-mod writable;
 
 use lifecycle_core::Owner;
 use maas_client::Machine;
@@ -68,6 +72,7 @@ pub use questions::{Answers, Asking, Question, Told};
 pub use repair::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
 pub use run::AppliedPools;
 pub use service::{Servers, ServiceOptions, ServicePreview, ServicedPools};
+pub use snapshot::snapshot_annotations;
 pub use watch::PoolsSource;
 
 /// Whose a machine is that belongs to machine pools: `cluster` is the name of their document.

@@ -9,13 +9,13 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind};
 
 use super::driver::PoolDriver;
+use super::locks::check_unlocked;
 use super::marks::{PAUSED, READMITTED, REMOVED, RESUMED};
 use super::seen::{RETURNING, Seen};
 use super::service;
 use super::world::REMOVED_FOR_MS;
-use super::writable::{Unwritable, unwritable};
+use crate::maintenance;
 use crate::tolerated::tolerate;
-use crate::{Problem, maintenance};
 
 /// On the tag of machines in maintenance, if it was made here, and on free machines, as the reason why they are broken.
 const MAINTENANCE: &str = "Somebody works on these machines: they are left alone";
@@ -40,7 +40,8 @@ impl PoolDriver {
         machine: &'a str,
     ) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
-            let seen = Seen::look(self, name, None).await?;
+            let seen = Seen::look_and_warn(self, name).await?;
+            seen.check_owner("it stays")?;
             let is_it = |it: &Machine| it.system_id == machine || it.hostname == machine;
             let Some(found) = seen.held_machines().find(|it| is_it(it)) else {
                 let names: Vec<&str> = seen.ours().map(|(it, _)| &*it.hostname).collect();
@@ -48,7 +49,7 @@ impl PoolDriver {
                 return Err(Error::new(ErrorKind::NotFound, message)
                     .with_hint(format!("it has {}", names.join(", "))));
             };
-            self.check_notes([found], "it stays").await?;
+            check_unlocked([found], "it stays")?;
             let marks = vec![(REMOVED, self.now_ms().to_string())];
             self.mark(&found.system_id, marks).await?;
             self.leave_pool(name, found).await
@@ -67,15 +68,15 @@ impl PoolDriver {
         Box::pin(async move {
             let set = MachineSet::Machine(machine.to_owned());
             let found = self.meant(&set).await?;
-            let seen = Seen::look(self, name, None).await?;
+            let seen = Seen::look_and_warn(self, name).await?;
+            seen.check_owner("nothing is readmitted")?;
             seen.held()?;
             let is_leaving = |machine: &&Machine| {
                 found.contains(machine) && machine.workload_annotations.contains_key(REMOVED)
             };
             let leaving: Vec<&Machine> = seen.held_machines().filter(is_leaving).collect();
-            self.check_notes(leaving.iter().copied(), "it is still to leave")
-                .await?;
-            let takers = self.takers(&seen, "nothing is readmitted").await?;
+            check_unlocked(leaving.iter().copied(), "it is still to leave")?;
+            let takers = seen.annotatable("nothing is readmitted")?;
             let now = self.now_ms();
             let mut readmitted = seen.readmitted();
             readmitted.retain(|_, at_ms| *at_ms > now.saturating_sub(REMOVED_FOR_MS));
@@ -183,6 +184,8 @@ impl PoolDriver {
             .status([NodeStatus::Allocated]);
         let mut held = self.machines(&held).await?;
         held.retain(|it| machines.iter().any(|one| one.system_id == it.system_id));
+        let caller = self.identity.caller(&held).await?;
+        held.retain(|machine| caller.owns(machine));
         Ok(held)
     }
 
@@ -211,8 +214,8 @@ impl PoolDriver {
     /// nothing is paused. Those of the client. While there are no machines it needs an administrator's key.
     pub fn pause<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
-            let seen = Seen::look(self, name, None).await?;
-            let takers = self.takers(&seen, "nothing is paused").await?;
+            let seen = Seen::look_and_warn(self, name).await?;
+            let takers = seen.annotatable("nothing is paused")?;
             let marks = [(PAUSED, self.now_ms().to_string())];
             if self.mark_all(&takers, &marks).await? {
                 return Ok(());
@@ -232,11 +235,11 @@ impl PoolDriver {
     /// goes on. Those of the client.
     pub fn resume<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
-            let seen = Seen::look(self, name, None).await?;
+            let seen = Seen::look_and_warn(self, name).await?;
             let is_paused = |machine: &&Machine| machine.workload_annotations.contains_key(PAUSED);
             let paused = seen.held_machines().filter(is_paused);
-            self.check_notes(paused, "the pause goes on").await?;
-            let takers = self.takers(&seen, "nothing is resumed").await?;
+            check_unlocked(paused, "the pause goes on")?;
+            let takers = seen.annotatable("nothing is resumed")?;
             let deleted = self.maas.tags().delete(&pause_tag(name)).await;
             // Others could not have made one.
             tolerate(&[ErrorKind::Forbidden], deleted)?;
@@ -262,56 +265,6 @@ impl PoolDriver {
         Ok(is_noted)
     }
 
-    /// The machines of these pools that take notes: what concerns all is read off any of them.
-    ///
-    /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if there are machines and none takes any.
-    pub(super) async fn takers<'a>(
-        &self,
-        seen: &'a Seen,
-        then: &str,
-    ) -> Result<Vec<&'a Machine>, Error> {
-        let unwritable = self.unwritable(seen.held_machines()).await?;
-        let takers = seen.held_machines().filter(|it| !unwritable.has(it));
-        let takers: Vec<&Machine> = takers.collect();
-        match unwritable.refusal(then).filter(|_| takers.is_empty()) {
-            Some(error) => Err(error),
-            None => Ok(takers),
-        }
-    }
-
-    /// Why these pools cannot be changed with this key of MAAS: their machines belong to another user.
-    pub(super) async fn of_others(&self, seen: &Seen) -> Result<Option<Problem>, Error> {
-        let of_others = self.unwritable(seen.held_machines()).await?.of_others();
-        let refusal = of_others.refusal("nothing of these pools can be changed");
-        Ok(refusal.as_ref().map(Problem::of_error))
-    }
-
-    /// Whether notes can be written on all of these machines, before anything is done with them.
-    ///
-    /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) names those on which none can; `then` is what that means.
-    pub(super) async fn check_notes<'a>(
-        &self,
-        machines: impl IntoIterator<Item = &'a Machine>,
-        then: &str,
-    ) -> Result<(), Error> {
-        let unwritable = self.unwritable(machines).await?;
-        unwritable.refusal(then).map_or(Ok(()), Err)
-    }
-
-    /// Those of these machines on which this key of MAAS can write nothing.
-    async fn unwritable<'a>(
-        &self,
-        machines: impl IntoIterator<Item = &'a Machine>,
-    ) -> Result<Unwritable<'a>, Error> {
-        let machines: Vec<&Machine> = machines.into_iter().collect();
-        if machines.is_empty() {
-            return Ok(Unwritable::default());
-        }
-        Ok(unwritable(machines, &self.maas.whoami().await?.username))
-    }
-
     /// Whether pools without machines are paused.
     pub(super) async fn check_pause_tag(&self, name: &str) -> Result<(), Error> {
         match self.maas.tags().get(&pause_tag(name)).await {
@@ -323,6 +276,19 @@ impl PoolDriver {
 }
 
 impl Seen {
+    /// The members that accept annotations. A setting for the whole document is read from any of them.
+    ///
+    /// # Errors
+    /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or belong to other users. `consequence` says what is not done.
+    pub(super) fn annotatable(&self, consequence: &str) -> Result<Vec<&Machine>, Error> {
+        self.check_owner(consequence)?;
+        let unlocked: Vec<&Machine> = self.held_machines().filter(|it| !it.locked).collect();
+        if unlocked.is_empty() {
+            check_unlocked(self.held_machines(), consequence)?;
+        }
+        Ok(unlocked)
+    }
+
     /// Whether nobody works on a machine of these pools, before all of them are given back.
     ///
     /// # Errors

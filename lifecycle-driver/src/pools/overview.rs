@@ -35,14 +35,16 @@ const IN_USE: [NodeStatus; 11] = [
 ];
 
 impl PoolDriver {
-    /// All pools that machines belong to, by the names of their documents, each as [`PoolDriver::status`] shows it. One call of MAAS.
+    /// All pools that machines belong to, by the names of their documents, each as [`PoolDriver::status`] shows it. Lists the machines once.
     ///
     /// # Errors
     /// Those of the client.
     pub fn list(&self) -> BoxFuture<'_, Result<BTreeMap<String, Look>, Error>> {
         Box::pin(async move {
             let in_use = MachineFilter::new().status(IN_USE);
-            let machines = self.machines(&in_use).await?;
+            let mut machines = self.machines(&in_use).await?;
+            machines.retain(|it| marks::owner(&it.workload_annotations).is_some());
+            let caller = self.identity.caller(&machines).await?;
             let mut by_name: BTreeMap<String, Vec<Machine>> = BTreeMap::new();
             for machine in machines {
                 if let Some(owner) = marks::owner(&machine.workload_annotations) {
@@ -51,8 +53,8 @@ impl PoolDriver {
             }
             let shown = by_name.into_iter().map(|(name, machines)| {
                 let mut seen = Seen::empty(self, &name);
-                seen.take_ours(machines);
-                (name, seen.shown_with_state())
+                seen.take_claimed(machines, &caller);
+                (name, seen.or_foreign().shown_with_state())
             });
             Ok(shown.collect())
         })
@@ -75,7 +77,7 @@ impl PoolDriver {
     /// [`NotFound`](ErrorKind::NotFound) with the names that there are; those of the client.
     pub fn check_name<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
-            let seen = Seen::look(self, name, None).await?;
+            let seen = Seen::look(self, name, None).await?.or_foreign();
             // Those of a deletion that was broken off have tags only.
             if seen.ours().next().is_some() || !self.tags_of(name).await?.is_empty() {
                 return Ok(());
@@ -102,7 +104,7 @@ impl PoolDriver {
     /// [`NotFound`](ErrorKind::NotFound) with the names that there are; those of the client.
     pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<PoolsDocument, Error>> {
         Box::pin(async move {
-            let seen = Seen::look(self, name, None).await?;
+            let seen = Seen::look_and_warn(self, name).await?.or_foreign();
             let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
             for (machine, Owner { pool, .. }) in seen.ours() {
                 let stays = !machine.workload_annotations.contains_key(LEAVING)

@@ -152,8 +152,9 @@ impl PoolDriver {
             let missing = self.missing_images(file).await?;
             let mut seen = Seen::look(self, &spec.id, Some(&spec)).await?;
             self.find_members(&file.document, &mut seen).await?;
+            let mut seen = seen.or_foreign();
             let lacks_rights = self.begin_workers(file, &mut seen).await?;
-            let of_others = self.of_others(&seen).await?;
+            let of_others = seen.owner_blocker();
             let unmet = self.unmet_by_region(&file.document).await?;
             let before = seen.shown(None);
             let mut kept = between_polls::BetweenPolls::default();
@@ -183,7 +184,7 @@ impl PoolDriver {
                 .of_machines(&seen, |machine| released.contains(&*machine.system_id))
                 .taking(&plan);
             let tested_first = new_machine_tests::tested_first(&file.document, &plan);
-            let left_out = first_boot::left_out(file, &texts, &plan).into_iter();
+            let left_out = first_boot::left_out(file, &texts, &plan, &world).into_iter();
             let (unusable, left_out): (Vec<Problem>, Vec<Problem>) =
                 left_out.partition(Problem::is_error);
             let lost = self.lost_by_release(file, &seen, &releases).await?;
@@ -229,6 +230,7 @@ impl PoolDriver {
                 blockers,
                 warnings: seen
                     .unclear()
+                    .chain(seen.foreign_warnings())
                     .chain(left_alone(&decision))
                     .chain(tested_first)
                     .chain(left_out)

@@ -73,8 +73,8 @@ impl PoolDriver {
                     },
                 }
             } else {
-                let hooks = &mut kept.hooks;
-                if has_joined || hooks.is_done(Hook::AfterDeploy, &self.hooks, &machine, report) {
+                let hook = self.run_hook(Hook::AfterDeploy, seen, &machine.uid, kept, report);
+                if has_joined || hook.await {
                     continue;
                 }
                 let why = format!("{} has not gone through", Hook::AfterDeploy);
@@ -84,6 +84,32 @@ impl PoolDriver {
         }
         seen.unready.clone_from(&unready);
         kept.unready = unready;
+    }
+
+    /// Starts a hook for a member if it is due, after checking again that the caller owns the machine. Returns whether the hook has succeeded.
+    async fn run_hook(
+        &self,
+        hook: Hook,
+        seen: &Seen,
+        system_id: &str,
+        kept: &mut BetweenPolls,
+        report: &Reporter,
+    ) -> bool {
+        let Some((machine, owner)) = seen.held_machine(system_id) else {
+            return false;
+        };
+        let runs = &mut kept.hooks;
+        if runs.is_due(hook, &self.hooks, system_id, report.now_ms()) {
+            match self.still_ours(seen, machine).await {
+                Ok(Some(_)) => {}
+                Ok(None) => return false,
+                Err(error) => {
+                    report.look_failed(&error);
+                    return false;
+                }
+            }
+        }
+        runs.is_done(hook, &self.hooks, &seen.node_seen(machine, owner), report)
     }
 
     /// Why a deployed machine is not ready.
@@ -104,20 +130,15 @@ impl PoolDriver {
 
 impl Poll<'_> {
     /// Whether a machine may be given back: nobody has to be asked, or all has been prepared.
-    pub(super) fn may_go(&mut self, system_id: &str) -> bool {
-        let found = self.seen.held_machine(system_id);
-        // What never came needs no farewell.
-        let joined = found.filter(|(it, _)| it.workload_annotations.contains_key(JOINED));
-        joined.is_none_or(|(machine, owner)| {
-            let machine = self.seen.node_seen(machine, owner);
-            let hooks = &mut self.kept.hooks;
-            hooks.is_done(
-                Hook::BeforeRelease,
-                &self.driver.hooks,
-                &machine,
-                self.report,
-            )
-        })
+    pub(super) async fn may_go(&mut self, system_id: &str) -> bool {
+        let (driver, seen) = (self.driver, self.seen);
+        // The hook is only for machines that have been in use.
+        let has_joined = |it: &Machine| it.workload_annotations.contains_key(JOINED);
+        if !seen.machine(system_id).is_some_and(has_joined) {
+            return true;
+        }
+        let hook = driver.run_hook(Hook::BeforeRelease, seen, system_id, self.kept, self.report);
+        hook.await
     }
 }
 

@@ -4,6 +4,7 @@ use lifecycle_core::Erase;
 use maas_client::{Machine, NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
+use super::addresses;
 use super::between_polls::BetweenPolls;
 use super::disk_notes::notes_in;
 use super::driver::PoolDriver;
@@ -99,7 +100,7 @@ impl Poll<'_> {
         match self.let_go(machine).await {
             Ok(true) => {}
             Ok(false) => return Ok(()),
-            // An administrator can give back what another user holds, but not write on it. MAAS says the same of a machine that is free by now.
+            // MAAS rejects annotations on a machine that has just been released, or has changed its owner.
             Err(error) if error.kind() == ErrorKind::StateConflict => {
                 if driver.still_ours(self.seen, machine).await?.is_none() {
                     return Ok(());
@@ -117,6 +118,7 @@ impl Poll<'_> {
         let erase = described.map_or(promised, |(_, erase)| erase);
         if self.is_marked_broken(machine, erase).await? {
             self.kept.given_back.insert(machine.system_id.clone());
+            addresses::release_reserved(driver, machine, report).await;
             return Ok(());
         }
         let keeps_disks =
@@ -152,6 +154,7 @@ impl Poll<'_> {
         }
         self.kept.given_back.insert(machine.system_id.clone());
         self.kept.was_given_back(machine, None, report);
+        addresses::release_reserved(driver, machine, report).await;
         Ok(())
     }
 

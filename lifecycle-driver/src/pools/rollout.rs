@@ -124,7 +124,8 @@ impl Backend for PoolsRollout<'_> {
         let (driver, goal) = (self.driver, self.goal);
         Box::pin(driver.carry_on(&mut polled, goal, &mut self.kept, report)).await?;
         let unagreed = self.kept.unagreed.changed(&goal.spec.id);
-        if let Some(error) = unagreed.filter(|_| !polled.is_moving) {
+        let refusal = unagreed.or_else(|| self.kept.losses.take_refusal());
+        if let Some(error) = refusal.filter(|_| !polled.is_moving) {
             return Err(error);
         }
         let hold_off = ms_of(self.driver.policy.cancel_hold_s);
@@ -226,6 +227,10 @@ impl PoolDriver {
             drop(self.take_back(&machine, kept, report).await);
         }
         let mut seen = Box::pin(self.look_again(goal, kept)).await?;
+        kept.has_had_members |= !seen.owners.is_empty();
+        for warning in seen.foreign.warnings(&seen.name) {
+            kept.warn(warning, report);
+        }
         if goal.document.is_some() {
             seen.check_pause()?;
             for problem in seen.unclear() {
@@ -340,6 +345,11 @@ impl PoolDriver {
         }
         let (unagreed, decision) = (&mut poll.kept.unagreed, &mut polled.decision);
         unagreed.hold_back(&mut decision.actions, self.gate(), &polled.seen, &goal.spec);
+        if !poll.kept.repairs.is_alone {
+            let (seen, world) = (&polled.seen, &polled.world);
+            let losses = &mut poll.kept.losses;
+            losses.enforce(&self.bounds, goal, seen, world, &mut decision.actions);
+        }
         if !polled.is_done {
             polled.is_moving |= Box::pin(poll.act_on(decision, &polled.world)).await?;
         }
@@ -366,7 +376,9 @@ impl Poll<'_> {
                     acted = true;
                     continue;
                 }
-                if !self.kept.may_return(system_id, report.now_ms()) || !self.may_go(system_id) {
+                if !self.kept.may_return(system_id, report.now_ms())
+                    || !self.may_go(system_id).await
+                {
                     continue;
                 }
             }
@@ -375,8 +387,8 @@ impl Poll<'_> {
                 self.kept.unagreed.has_acted();
                 acted = true;
             }
-            // It says itself what it does: something else may come first.
-            acted |= matches!(action.verb, Verb::Deploy { .. });
+            // These actions report themselves, because their own checks can still cancel them.
+            acted |= matches!(action.verb, Verb::Deploy { .. } | Verb::PowerOn { .. });
             self.act(action).await?;
         }
         Ok(acted)

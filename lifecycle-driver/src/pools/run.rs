@@ -11,6 +11,7 @@ use sdk_transport::{text::OneLine, write_escaped};
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
+use super::first_boot;
 use super::gate::Unagreed;
 use super::goal::PoolsGoal;
 use super::left_alone::left_alone;
@@ -22,7 +23,7 @@ use crate::operation::Reporter;
 use crate::preview_text::counted;
 use crate::problem::refused_all;
 use crate::until::repeat;
-use crate::{Operation, Problem, Purpose};
+use crate::{Operation, Problem, Purpose, TOO_MANY_LOST};
 
 /// Pools that are as described.
 #[plain]
@@ -69,6 +70,7 @@ impl PoolDriver {
         report: &Reporter,
     ) -> Result<AppliedPools, Error> {
         let file = &*self.as_in_region(file).await?;
+        first_boot::check_size(file)?;
         let goal = PoolsGoal::described(file)?;
         let name = &goal.spec.id;
         report.step(format!("looking at the machines of {name}"));
@@ -88,7 +90,12 @@ impl PoolDriver {
         let of_document = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
         self.bounds.check(needed, preview.in_use, of_document)?;
         kept.unagreed = Unagreed::compare(self.bounds.agreed.as_deref(), needed, &seen);
-        for problem in preview.warnings {
+        if purpose != Purpose::Apply {
+            kept.losses.ignore_document_limit();
+        }
+        // The limit has been checked above, as it applies to this purpose.
+        let warnings = preview.warnings.into_iter();
+        for problem in warnings.filter(|warning| warning.code != TOO_MANY_LOST) {
             kept.warn(problem, report);
         }
         report.will_take(preview.plan.duration_p50_s);

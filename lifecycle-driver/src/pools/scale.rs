@@ -96,7 +96,8 @@ impl PoolDriver {
     ) -> BoxFuture<'a, Result<String, Error>> {
         Box::pin(async move {
             self.check_name(name).await?;
-            let seen = Seen::look(self, name, None).await?;
+            let seen = Seen::look_and_warn(self, name).await?;
+            seen.check_owner("nothing is scaled")?;
             let mut sizes = seen.sizes();
             let pool = match pool {
                 Some(pool) => pool.to_owned(),
@@ -112,7 +113,7 @@ impl PoolDriver {
                 }
                 Some(scaled) => (scaled.size, scaled.at_ms) = (Some(size), now),
             }
-            let takers = self.takers(&seen, "nothing is scaled").await?;
+            let takers = seen.annotatable("nothing is scaled")?;
             let marks = [(SIZES, text_of(&sizes))];
             if self.mark_all(&takers, &marks).await? {
                 return Ok(pool);

@@ -6,14 +6,18 @@ use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Rev, Verb};
 use maas_client::{Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
+use sdk_transport::warning::warn;
 
+use super::addresses;
 use super::driver::PoolDriver;
 use super::kubernetes::Workers;
 use super::marks::{self, CREATED, JOINED, LEAVING, REMOVED, REVISION, moment};
+use super::ownership::{Caller, ForeignMachines};
 use super::program::Program;
 use super::service::is_under_way;
 use super::unready::Unready;
 use super::whose::{is_in_use, is_set_aside, let_go_by, owner, runs_other_image, tell_apart};
+use crate::Problem;
 use crate::cluster_manager::ManagedWorkers;
 use crate::facts::maas::status;
 use crate::look::{Look, MachineSeen, NodeSeen};
@@ -44,6 +48,10 @@ pub(super) struct Seen {
     pub(super) mended: Vec<String>,
     /// What others say of the workers, if they keep the cluster.
     pub(super) cluster: ManagedWorkers,
+    /// Machines of other MAAS users that claim to be members. Nothing is done with them.
+    pub(super) foreign: ForeignMachines,
+    /// Whether the foreign machines are shown as members: see [`Seen::or_foreign`].
+    pub(super) shows_foreign: bool,
     /// The tag of machines that somebody works on.
     maintenance_tag: String,
 }
@@ -94,7 +102,7 @@ impl Seen {
             free = free.pool(pools.clone());
         }
         // One after the other, in the order in which a machine comes back: asked side by side, one on its way could be in none of the answers.
-        let ours = machines.list(&ours).await?.complete()?;
+        let mut claimed = machines.list(&ours).await?.complete()?;
         // The first answer of all tells how wrong this host's clock is.
         seen.at_ms = driver.clock.put_right(began).as_millisecond();
         let mended = match mended {
@@ -106,21 +114,72 @@ impl Seen {
             [] => Vec::new(),
             _ => machines.list(&free).await?.complete()?,
         };
-        seen.take_ours(ours);
-        for machine in mended.into_iter().chain(returning) {
-            let owner = marks::owner(&machine.workload_annotations);
-            if let Some(owner) = owner.filter(|owner| owner.cluster == name) {
-                if machine.status == NodeStatus::Deployed {
-                    seen.mended.push(machine.system_id.clone());
-                }
-                seen.take(machine, Some(owner));
-            }
-        }
+        let is_annotated = |machine: &Machine| {
+            marks::owner(&machine.workload_annotations).is_some_and(|owner| owner.cluster == name)
+        };
+        let mended: Vec<Machine> = mended.into_iter().filter(is_annotated).collect();
+        seen.mended = mended.iter().map(|it| it.system_id.clone()).collect();
+        claimed.extend(mended);
+        claimed.extend(returning.into_iter().filter(is_annotated));
+        let caller = driver.identity.caller(&claimed).await?;
+        seen.take_claimed(claimed, &caller);
         tell_apart(&seen.machines, &mut seen.owners);
         for machine in free {
             seen.take(machine, None);
         }
         Ok(seen)
+    }
+
+    /// Reads the members for a call that has no event stream, and logs a warning about foreign machines.
+    pub(super) async fn look_and_warn(driver: &PoolDriver, name: &str) -> Result<Self, Error> {
+        let seen = Self::look(driver, name, None).await?;
+        for warning in seen.foreign_warnings() {
+            warn(&format!("{}: {}", warning.message, warning.hint));
+        }
+        Ok(seen)
+    }
+
+    /// For read-only calls: if the caller owns no member, shows the machines of other users instead.
+    pub(super) fn or_foreign(mut self) -> Self {
+        if self.is_foreign() {
+            self.shows_foreign = true;
+            for machine in self.foreign.clone().machines() {
+                self.take(machine.clone(), Some(owner(&self.name, machine)));
+            }
+            tell_apart(&self.machines, &mut self.owners);
+        }
+        self
+    }
+
+    /// Whether other users have machine pools of this name, and the caller has none.
+    fn is_foreign(&self) -> bool {
+        let has_members = !self.owners.is_empty() || !self.unclear.is_empty();
+        self.shows_foreign || !has_members && !self.foreign.is_empty()
+    }
+
+    /// Checks that these machine pools are not entirely another user's.
+    ///
+    /// # Errors
+    /// [`Forbidden`](sdk_transport::ErrorKind::Forbidden) names the machines and their owners. `consequence` says what is not done.
+    pub(super) fn check_owner(&self, consequence: &str) -> Result<(), Error> {
+        match self.is_foreign() {
+            true => Err(self.foreign.refusal(consequence)),
+            false => Ok(()),
+        }
+    }
+
+    /// [`Seen::check_owner`] as the blocker of a plan.
+    pub(super) fn owner_blocker(&self) -> Option<Problem> {
+        let refusal = self.check_owner("nothing of these pools can be changed");
+        refusal.err().as_ref().map(Problem::of_error)
+    }
+
+    /// Warnings about foreign machines that are ignored in favour of the caller's own.
+    pub(super) fn foreign_warnings(&self) -> Vec<Problem> {
+        match self.is_foreign() {
+            true => Vec::new(),
+            false => self.foreign.warnings(&self.name),
+        }
     }
 
     /// Pools of which no machine is known yet.
@@ -185,13 +244,18 @@ impl Seen {
         });
     }
 
-    /// Takes over machines that were allocated for these pools.
-    pub(super) fn take_ours(&mut self, machines: Vec<Machine>) {
+    /// Sorts machines that have the agent name or annotations of these pools into members and foreign machines.
+    pub(super) fn take_claimed(&mut self, machines: Vec<Machine>, caller: &Caller) {
         for machine in machines {
             let owner = owner(&self.name, &machine);
-            // Whoever deploys a machine that somebody else holds leaves its agent name.
-            if owner.cluster == self.name && !is_set_aside(&machine) {
+            // Deploying a machine that is already allocated overwrites its agent name.
+            if owner.cluster != self.name || is_set_aside(&machine) {
+                continue;
+            }
+            if caller.owns(&machine) {
                 self.take(machine, Some(owner));
+            } else {
+                self.foreign.insert(machine);
             }
         }
     }
@@ -286,7 +350,6 @@ impl Seen {
             Verb::Drain { node, .. } => format!("{} of {pool} is next to go", of_node(node)),
             Verb::CancelDrain { node } => format!("{} of {pool} stays after all", of_node(node)),
             Verb::Release { system_id, .. } => format!("giving {} back", of_machine(system_id)),
-            Verb::PowerOn { node } => format!("switching {} on", of_node(node)),
             Verb::DeleteNodeObject { node } => {
                 let name = self.workers.as_ref().and_then(|it| it.name(node));
                 format!("deleting {} from Kubernetes", name?)
@@ -350,7 +413,7 @@ impl Seen {
                 || marks.contains_key(REMOVED)
                 || self.is_in_maintenance(machine),
             created_ms: moment(marks, CREATED),
-            addresses: machine.ip_addresses.clone(),
+            addresses: addresses::all(machine),
         }
     }
 }

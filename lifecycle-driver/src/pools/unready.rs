@@ -32,6 +32,11 @@ impl Unready {
         }
     }
 
+    /// Whether the machine has failed no check: see [`Unready::blameless`].
+    pub(super) fn is_blameless(&self) -> bool {
+        self.within_ms == Millis::MAX
+    }
+
     pub(super) fn is_late(&self, now: Millis) -> bool {
         now.saturating_sub(self.since_ms) >= self.within_ms
     }

@@ -10,8 +10,10 @@ use sdk_transport::{Clock, Error};
 use super::between_polls::BetweenPolls;
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
+use super::first_boot;
 use super::goal::PoolsGoal;
 use super::left_alone::left_alone;
+use super::losses::Change;
 use super::news::{FULL_POLL, changed_since};
 use super::others::not_mentioned;
 use super::repair::Repairs;
@@ -138,33 +140,36 @@ impl Keeping<'_> {
     async fn checked_goal(&mut self) -> Result<PoolsGoal, Error> {
         let driver = self.driver;
         let file = &driver.as_in_region(&self.read.0).await?.into_owned();
+        first_boot::check_size(file)?;
         let mut seen = driver.begin(file).await?;
         let mut problems = driver.missing_images(file).await?;
         problems.extend(not_mentioned(file, &seen));
         problems.extend(driver.begin_workers(file, &mut seen).await?);
-        problems.extend(driver.of_others(&seen).await?);
+        problems.extend(seen.owner_blocker().filter(|_| !self.kept.has_had_members));
         problems.extend(driver.unusable_user_data(file).await?);
         if !problems.is_empty() {
             return Err(refused_all(&problems));
         }
+        let goal = PoolsGoal::described(file)?;
         if !self.kept.repairs.is_alone {
-            self.check_losses(file).await?;
+            self.check_losses(file, Change::of(&goal)).await?;
         }
-        PoolsGoal::described(file)
+        Ok(goal)
     }
 
-    /// Whether a document may be carried out that is new here. What is replaced later because it has failed does not count.
-    async fn check_losses(&mut self, file: &PoolsFile) -> Result<(), Error> {
-        let limit = self.driver.bounds.max_lost.or(file.document.max_lost);
-        let document = file.document.fingerprint(&file.user_data()?);
-        if limit.is_none() || self.kept.within_limit.as_ref() == Some(&document) {
+    /// Rejects a new change as a whole if its plan exceeds `max_lost`. A change that cannot be planned yet is limited by
+    /// [`Losses`](super::losses::Losses) alone.
+    async fn check_losses(&mut self, file: &PoolsFile, change: Change) -> Result<(), Error> {
+        let (bounds, of_document) = (&self.driver.bounds, file.document.max_lost);
+        let is_checked = self.kept.within_limit.as_ref() == Some(&change);
+        if is_checked || bounds.loss_limit(of_document).is_none() {
             return Ok(());
         }
         let preview = self.driver.preview(file).await?;
         if let Some(needed) = &preview.agreement {
-            self.driver.bounds.check(needed, preview.in_use, limit)?;
+            bounds.check(needed, preview.in_use, of_document)?;
         }
-        self.kept.within_limit = Some(document);
+        self.kept.within_limit = Some(change);
         Ok(())
     }
 
@@ -277,6 +282,9 @@ impl Backend for Keeping<'_> {
                 self.has_failed(&error, report);
                 return Ok(Then::Rest);
             }
+        }
+        if let Some(refusal) = self.kept.losses.take_refusal() {
+            self.kept.warn(Problem::of_error(&refusal), report);
         }
         if self.failures > 0 {
             report.step("the cause is gone, and it goes on");

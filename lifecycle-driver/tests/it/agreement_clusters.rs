@@ -12,6 +12,7 @@ use crate::agreement::try_each;
 use crate::cluster_api_approval::edge;
 use crate::common::{Bench, bench, changes, created, document};
 use crate::management_server::Management;
+use crate::pools_fixture::pause_at;
 
 const KEY: &str =
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA new@colleague";
@@ -312,4 +313,40 @@ fn cluster_api_is_asked_for_nothing_else() {
         let after = driver.status("edge").await.unwrap();
         check(&plan, &before, &after, &outcome);
     });
+}
+
+/// Each update replaces the control plane and the workers, and starts within its limit.
+#[tokio::test(flavor = "multi_thread")]
+async fn max_lost_counts_nodes_that_are_added_during_an_update() {
+    let approved = ApplyOptions::new().approve_repave(true);
+
+    let bench = bench().await;
+    created(&bench, &small()).await;
+    let mut with_key = small();
+    with_key.ssh_keys.push(KEY.to_owned());
+    let limited = bench.driver.clone().max_lost(Pct::Count(2));
+    let mut update = limited.apply(&with_key, &approved);
+    pause_at(&mut update, "are replaced").await;
+    let mut larger = small();
+    larger.workers[0].size = 2;
+    bench.driver.apply(&larger, &approved).await.unwrap();
+    let before = nodes(&bench).await;
+    let error = update.finish().await.unwrap_err();
+    assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
+    assert_eq!(nodes(&bench).await, before);
+
+    let management = Management::running(&edge()).await;
+    let mut wanted = edge();
+    wanted.control_plane.machines.min_cpu += 1;
+    wanted.workers[0].machines.min_cpu += 1;
+    let limited = management.driver.clone().max_lost(Pct::Count(3));
+    let mut update = limited.apply(&wanted, &approved);
+    pause_at(&mut update, "are replaced").await;
+    let mut larger = edge();
+    larger.workers[0].size += 1;
+    management.driver.apply(&larger, &approved).await.unwrap();
+    let error = update.finish().await.unwrap_err();
+    assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
+    let status = management.driver.status("edge").await.unwrap();
+    assert_eq!(status.pool("workers").count(), 3);
 }

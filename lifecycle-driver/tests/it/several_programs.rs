@@ -8,14 +8,18 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::pools::{PoolDriver, PoolsFile};
 use lifecycle_driver::{ApplyOptions, ClusterApiDriver, Driver, Operation};
+use maas_client::{Client, EventFilter, MachineFilter};
 use sdk_transport::{Error, ErrorKind};
 use testbed::Testbed;
+use testbed::maas::MachineSummary;
 use tokio::task::JoinSet;
 
 use crate::common::document;
 use crate::machine_pools::pools;
 use crate::management_server::Management;
-use crate::simulated_time::{builder, check_failures, driver, maas, random, side_by_side, watch};
+use crate::simulated_time::{
+    builder, check_failures, driver, maas, maas_with_key, random, side_by_side, watch,
+};
 
 /// A program is stopped so often before it is left alone.
 const STOPS: u32 = 3;
@@ -108,6 +112,13 @@ impl Servers {
                 let testbed = builder().seed(seed).start().await.unwrap();
                 Self::Region(Box::new(testbed), other)
             }
+        }
+    }
+
+    fn testbed(&self) -> &Testbed {
+        match self {
+            Self::Region(testbed, _) => testbed,
+            Self::Management(management) => &management.testbed,
         }
     }
 
@@ -211,8 +222,7 @@ async fn all_want(servers: &Servers, task: Task, seed: u64) -> Result<(), String
 }
 
 /// A whole life: each task wanted by all programs.
-async fn life(back_end: BackEnd, seed: u64) -> Result<(), String> {
-    let servers = Servers::start(back_end, seed).await;
+async fn life(servers: Servers, seed: u64) -> Result<(), String> {
     let watcher = servers.program();
     for task in [Task::Create, Task::Change] {
         all_want(&servers, task, random((seed, task))).await?;
@@ -253,12 +263,114 @@ async fn deleted_meanwhile(back_end: BackEnd, seed: u64) -> Result<(), String> {
     servers.nothing_is_left()
 }
 
-#[test]
-fn all_end_as_wanted_and_nothing_is_left_over() {
-    let seeds = match std::env::var_os("PROVE") {
+/// A second MAAS user applies, scales and deletes machine pools that are also named `lab`. Any step may be interrupted or fail.
+async fn act_as_other_user(testbed: &Testbed, seed: u64) {
+    let user = PoolDriver::new(maas_with_key(testbed, testbed.maas_user_api_key())).watch(watch());
+    let mut file = pools(2, "a: 3");
+    let pool = &mut file.document.pools[0];
+    (pool.min_size, pool.max_size) = (Some(1), Some(3));
+    for step in 0..4 {
+        let random = random((seed, step));
+        let steps = match random % 3 {
+            0 => random % 500,
+            _ => u64::MAX,
+        };
+        match (step + seed) % 4 {
+            1 => drop(
+                user.scale("lab", None, 1 + u32::from(random.is_multiple_of(2)) * 2)
+                    .await,
+            ),
+            3 => drop(run(user.delete("lab"), steps).await),
+            _ => drop(run(user.apply(&file), steps).await),
+        }
+    }
+    user.apply(&file).await.unwrap();
+}
+
+/// Fails if MAAS has an event of the administrator for a machine that `user1` owned at that time.
+async fn check_admin_left_user_alone(maas: &Client) -> Result<(), String> {
+    let filter = EventFilter::new().level("DEBUG").limit(1000);
+    for machine in maas.machines().list(&MachineFilter::new()).await.unwrap() {
+        let filter = filter.clone().system_id([machine.system_id]);
+        let events = maas.events().query(&filter).await.unwrap().events;
+        let mut is_users = false;
+        for event in events.into_iter().rev() {
+            if event.kind == "User acquiring node" {
+                is_users = event.username == "user1";
+            } else if is_users && event.username == "admin" {
+                return Err(format!("{}: {}", event.hostname, event.kind));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The administrator's controllers change, keep and delete their pools while a second user works on pools of the same name.
+async fn life_beside_other_user(seed: u64) -> Result<(), String> {
+    let servers = Servers::start(BackEnd::Machines, seed).await;
+    let (testbed, region) = (servers.testbed(), servers.testbed().region());
+    let members_of = |owner: &str| {
+        let mut machines = region.machines_that(|_, it| it.contains_key("palette-maas.node"));
+        machines.retain(|machine| machine.owner.as_deref() == Some(owner));
+        let state = |it: MachineSummary| (it.hostname, it.status, it.starts);
+        machines.into_iter().map(state).collect::<Vec<_>>()
+    };
+    all_want(&servers, Task::Create, seed).await?;
+    let (changed, ()) = tokio::join!(
+        all_want(&servers, Task::Change, seed),
+        act_as_other_user(testbed, seed)
+    );
+    changed?;
+    let own = members_of("admin");
+    let keep = PoolDriver::new(maas(testbed)).watch(watch());
+    tokio::select! {
+        ended = keep.keep(machines(Task::Change)).finish() => return Err(format!("watch: {ended:?}")),
+        () = act_as_other_user(testbed, seed + 1) => {}
+    }
+    let theirs = members_of("user1");
+    all_want(&servers, Task::Change, seed + 1).await?;
+    if own.len() != 4 || members_of("admin") != own {
+        return Err(format!("{own:?} became {:?}", members_of("admin")));
+    }
+    keep.delete("lab")
+        .await
+        .map_err(|error| error.to_string())?;
+    if theirs.is_empty() || members_of("user1") != theirs || !members_of("admin").is_empty() {
+        return Err(format!("{theirs:?} became {:?}", members_of("user1")));
+    }
+    check_admin_left_user_alone(&maas(testbed)).await
+}
+
+fn seeds() -> u64 {
+    match std::env::var_os("PROVE") {
         Some(_) => 50,
         None => 3,
-    };
+    }
+}
+
+#[test]
+fn second_maas_user_neither_loses_machines_nor_causes_losses() {
+    let seeds: Vec<u64> = (0..seeds()).collect();
+    let outcomes = side_by_side(&seeds, async |(): &mut (), seed| {
+        (format!("seed {seed}"), life_beside_other_user(*seed).await)
+    });
+    check_failures(outcomes, &[]);
+}
+
+#[test]
+fn lifecycle_works_on_maas_without_vm_hosts() {
+    let back_ends = [BackEnd::Palette, BackEnd::ClusterApi, BackEnd::Machines];
+    let outcomes = side_by_side(&back_ends, async |(): &mut (), back_end| {
+        let servers = Servers::start(*back_end, 0).await;
+        servers.testbed().region().upgrade_to_maas_4();
+        (format!("{back_end:?}"), life(servers, 0).await)
+    });
+    check_failures(outcomes, &[]);
+}
+
+#[test]
+fn all_end_as_wanted_and_nothing_is_left_over() {
+    let seeds = seeds();
     let mut cases = Vec::new();
     for seed in 0..seeds {
         for back_end in [BackEnd::Palette, BackEnd::ClusterApi, BackEnd::Machines] {
@@ -281,7 +393,7 @@ fn all_end_as_wanted_and_nothing_is_left_over() {
             }
             false => (
                 format!("{back_end:?}, life {seed}"),
-                life(*back_end, *seed).await,
+                life(Servers::start(*back_end, *seed).await, *seed).await,
             ),
         },
     );

@@ -43,8 +43,12 @@ pub(crate) fn watch() -> WatchOptions {
 }
 
 pub(crate) fn maas(testbed: &Testbed) -> maas_client::Client {
+    maas_with_key(testbed, testbed.maas_api_key())
+}
+
+pub(crate) fn maas_with_key(testbed: &Testbed, key: &str) -> maas_client::Client {
     let client = maas_client::Client::builder(testbed.maas_url());
-    let client = client.api_key(testbed.maas_api_key().parse().unwrap());
+    let client = client.api_key(key.parse().unwrap());
     let client = client.clock(clock(testbed)).retry(at_once());
     client.build().unwrap()
 }

@@ -44,6 +44,6 @@ pub(crate) use reserved::Reserving;
 pub use reserved::{RESERVING_TAG, reserved_by};
 pub use status::{NodeStatus, PowerState, ScriptStatus};
 pub use user_data::UserData;
-pub use user_data_problems::user_data_problems;
+pub use user_data_problems::{user_data_error, user_data_problems, user_data_size_error};
 pub(crate) use watch::Watched;
 pub use watch::{ChangeKind, MachineChange};

@@ -47,6 +47,9 @@ const FIRST: [(&str, &str); 5] = [
     ("content-type:", BEFORE_HEADERS),
     ("mime-version:", BEFORE_HEADERS),
 ];
+/// MAAS accepts requests of up to 10 MiB. 4 KiB are left for the other fields of a deployment.
+const MAX_ENCODED: usize = (10 << 20) - 4096;
+const MISPLACED_HEADER: &str = "has a misplaced `#cloud-config` line, so cloud-init skips the whole file: make the first line exactly `#cloud-config`";
 const BEFORE_HEADERS: &str = "has an empty line or spaces before its first header, so that cloud-init skips it: begin with that header";
 /// What editors and shells of Windows write before a text. Nobody sees it, and no program of a first boot expects it.
 const MARKS: [(&[u8], &str); 3] = [
@@ -106,6 +109,14 @@ fn fault(data: &[u8]) -> Option<&'static str> {
             "has an empty line or spaces between the template's line and `#!`, so that the machine cannot run it: begin the second line with `#!`",
         );
     }
+    if let Some((_, template)) = beginning
+        .strip_prefix("## template: jinja")
+        .and_then(|rest| rest.split_once('\n'))
+        && template.trim_start().starts_with("---")
+        && has_cloud_config_line(template)
+    {
+        return Some(MISPLACED_HEADER);
+    }
     let is_text = beginning.starts_with('#') && !beginning.starts_with("#ps1");
     if is_text && std::str::from_utf8(data).is_err() {
         return Some("is not in UTF-8, so that cloud-init cannot read it: save it as UTF-8");
@@ -124,6 +135,9 @@ fn fault(data: &[u8]) -> Option<&'static str> {
 /// assert!(problems[0].starts_with("has a mistake in line 3"));
 /// ```
 pub fn user_data_problems(data: impl AsRef<[u8]>) -> Vec<String> {
+    if let Some(error) = user_data_size_error(data.as_ref()) {
+        return vec![error];
+    }
     let data = unpacked(data.as_ref());
     match doubt(&data) {
         Some(doubt) => vec![doubt.to_owned()],
@@ -206,6 +220,9 @@ fn doubt(data: &[u8]) -> Option<&'static str> {
             "has no header `MIME-Version: 1.0`, by which cloud-init tells a message of several parts, so that cloud-init skips it: add that header",
         );
     }
+    if has_cloud_config_line(&String::from_utf8_lossy(text)) {
+        return Some(MISPLACED_HEADER);
+    }
     if names_a_file(text) {
         return Some(
             "is the name of a file, and the machine would get that name instead of what the file holds: read the file, and give its text",
@@ -218,6 +235,47 @@ fn doubt(data: &[u8]) -> Option<&'static str> {
         _ => {
             "begins like nothing that cloud-init knows, so that cloud-init skips it: the first line has to be `#cloud-config`, or `#!` with an interpreter"
         }
+    })
+}
+
+/// Whether any line is the `#cloud-config` header, including the misspellings `# cloud-config` and `--- #cloud-config`.
+fn has_cloud_config_line(text: &str) -> bool {
+    text.lines().any(|line| {
+        let line = line.trim_start_matches(['\u{feff}', '-', ' ', '\t']);
+        let word = line.strip_prefix('#').map(str::trim);
+        word.is_some_and(|word| word.eq_ignore_ascii_case("cloud-config"))
+    })
+}
+
+/// Returns why a machine must not be deployed with this user data, or `None` if it can be.
+///
+/// The data is unusable if it does not fit into a MAAS request, or if it is meant as a cloud-config that cloud-init would skip. Other formats, such
+/// as Ignition, are accepted; [`user_data_problems`] lists warnings for them. The returned text continues the phrase "the user data".
+pub fn user_data_error(data: &str) -> Option<String> {
+    if let Some(error) = user_data_size_error(data.as_bytes()) {
+        return Some(error);
+    }
+    let is_cloud_config =
+        data.trim_start().starts_with("#cloud-config") || has_cloud_config_line(data);
+    let problem = user_data_problems(data).into_iter().next();
+    problem.filter(|_| is_cloud_config)
+}
+
+/// Returns why MAAS would reject this user data as too large, or `None` if it fits. The returned text continues the phrase "the user data".
+///
+/// The data is sent as Base64 in a URL-encoded form, where `+`, `/` and `=` take three bytes each.
+pub fn user_data_size_error(data: &[u8]) -> Option<String> {
+    // Even the worst case fits.
+    if data.len() < MAX_ENCODED / 4 - 3 {
+        return None;
+    }
+    let encoded = STANDARD.encode(data);
+    let escaped = encoded.bytes().filter(|byte| !byte.is_ascii_alphanumeric());
+    let size = encoded.len() + 2 * escaped.count();
+    (size > MAX_ENCODED).then(|| {
+        format!(
+            "takes {size} bytes after Base64 encoding, but a MAAS request is limited to 10 MiB, of which user data can use {MAX_ENCODED} bytes: make it smaller, or have it download the large parts"
+        )
     })
 }
 

@@ -21,7 +21,7 @@ use crate::pools::goal::PoolsGoal;
 use crate::pools::marks::{JOINED, WORKER};
 use crate::pools::owner_of;
 use crate::pools::rollout::PoolsRollout;
-use crate::pools::seen::RETURNING;
+use crate::pools::seen::{RETURNING, Seen};
 use crate::pools::service::{Servers, Whose, left_alone, left_out};
 use crate::pools::watch::PoolsSource;
 use crate::{Operation, Problem};
@@ -37,7 +37,8 @@ impl Servers {
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move {
             let goal = self.goal().await?;
-            self.driver.look_for_silent(&goal, options).await
+            let seen = self.driver.look_with_workers(&goal).await?.or_foreign();
+            self.driver.look_for_silent(&goal, &seen, options).await
         })
     }
 
@@ -114,7 +115,9 @@ impl PoolDriver {
     ) -> Result<RepairedServers, Error> {
         let name = &goal.spec.id;
         report.step(format!("looking at the servers of {name}"));
-        let preview = self.look_for_silent(goal, options).await?;
+        let seen = self.look_with_workers(goal).await?;
+        seen.check_owner("nothing is repaired")?;
+        let preview = self.look_for_silent(goal, &seen, options).await?;
         let warned = preview
             .warnings
             .iter()
@@ -162,9 +165,9 @@ impl PoolDriver {
     async fn look_for_silent(
         &self,
         goal: &PoolsGoal,
+        seen: &Seen,
         options: &RepairOptions,
     ) -> Result<RepairPreview, Error> {
-        let seen = self.look_with_workers(goal).await?;
         let name = &goal.spec.id;
         seen.held()?;
         seen.check_pause()?;
@@ -179,7 +182,8 @@ impl PoolDriver {
         }
         let named = options.machines.iter().cloned().collect();
         let cares = Care::of_pools(goal, options.allowed.as_ref(), &named);
-        let (mut machines, mut warnings) = (Vec::new(), Vec::new());
+        let (mut machines, mut warnings) = (Vec::new(), seen.foreign_warnings());
+        warnings.extend(seen.owner_blocker());
         let mut silent: BTreeMap<String, Vec<&str>> = BTreeMap::new();
         for (machine, owner) in seen.ours() {
             let is_meant = |care: &&Care| {
@@ -187,7 +191,7 @@ impl PoolDriver {
                     && (!care.only_named || named.contains(&machine.hostname))
             };
             if cares.iter().any(|care| is_meant(&care))
-                && let Some(why) = left_out(&seen, machine)
+                && let Some(why) = left_out(seen, machine)
             {
                 warnings.push(left_alone(machine, &why));
             }
@@ -196,7 +200,7 @@ impl PoolDriver {
             if !is_in_use || RETURNING.contains(&machine.status) {
                 continue;
             }
-            let why = self.why_unready(goal, &seen, machine, owner).await;
+            let why = self.why_unready(goal, seen, machine, owner).await;
             let pool = owner.pool.clone().unwrap_or_default();
             if why.is_some() {
                 silent

@@ -15,7 +15,7 @@ mod tend;
 mod unhealthy;
 mod workers;
 
-pub(super) use note::{BROKEN, remembered};
+pub(super) use note::{BROKEN, REPAIR, remembered};
 pub(super) use runs::Repairs;
 
 pub use options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};

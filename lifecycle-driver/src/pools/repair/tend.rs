@@ -1,7 +1,7 @@
 //! The next step with each server that does not answer.
 
 use lifecycle_core::Erase;
-use maas_client::{Machine, NodeStatus};
+use maas_client::{Client, Machine, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
 use super::care::{Care, Next};
@@ -100,6 +100,10 @@ impl Poll<'_> {
                 self.kept.repairs.is_due_at(at_ms);
                 return Ok(false);
             }
+            Some(_) if !is_named && is_wrongly_shown_off(&driver.maas, machine).await => {
+                self.kept.repairs.is_due_at(seen.at_ms);
+                return Ok(false);
+            }
             Some((Next::Step(step), _, tests)) => (step, tests),
             Some((Next::Replace, ..)) => {
                 if let Some(why) = driver.why_not_replaced(machine).await? {
@@ -193,8 +197,7 @@ impl Poll<'_> {
         driver.write(seen, machine, marks).await?;
         if machine.status == NodeStatus::FailedTesting {
             // The engine leaves a server alone that is tested.
-            let handle = driver.maas.machine(&machine.system_id);
-            handle.override_failed_testing(None).await?;
+            driver.gate().override_failed_testing(machine).await?;
         }
         driver.leave_pool(&seen.name, machine).await
     }
@@ -220,6 +223,14 @@ impl Poll<'_> {
         tolerate(&[ErrorKind::StateConflict], removed)?;
         Ok(true)
     }
+}
+
+/// Whether MAAS shows a deployed machine as off although its BMC reports that it is on. The query corrects the stored state.
+async fn is_wrongly_shown_off(maas: &Client, machine: &Machine) -> bool {
+    let handle = maas.machine(&machine.system_id);
+    machine.status == NodeStatus::Deployed
+        && machine.power_state == PowerState::Off
+        && matches!(handle.query_power_state().await, Ok(PowerState::On))
 }
 
 /// A reason has to fit into what MAAS keeps of it.

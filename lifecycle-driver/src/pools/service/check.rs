@@ -10,6 +10,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::note::{Job, Note, Phase, is_under_way};
 use super::options::{ServiceOptions, ServicePreview};
+use super::parameters;
 use super::shut_down::{self, is_cut};
 use crate::pools::codes::{LEFT_ALONE, NOT_SERVICED, REPLACED};
 use crate::pools::driver::PoolDriver;
@@ -27,6 +28,8 @@ const UNLIMITED_S: u32 = 3600;
 
 /// What is to be done, as a call finds it.
 pub(super) struct ServiceWork {
+    /// The job as annotations record it, with secrets masked.
+    pub(super) job: Job,
     pub(super) preview: ServicePreview,
     /// Those that are left.
     pub(super) turns: Vec<Waiting>,
@@ -50,12 +53,16 @@ impl PoolDriver {
         options: &ServiceOptions,
     ) -> Result<ServiceWork, Error> {
         let name = &goal.spec.id;
-        let seen = self.look_with_workers(goal).await?;
+        let seen = self.look_with_workers(goal).await?.or_foreign();
         seen.held()?;
         seen.check_pause()?;
         let mut blockers = unknown_pools(goal, options);
-        let job = Job::of(options);
+        blockers.extend(seen.owner_blocker());
+        let mut job = Job::of(options);
         let scripts = self.scripts(&job.tests).await?;
+        parameters::secrets(&options.parameters, &scripts)
+            .for_each(|secret| self.maas.mask(secret));
+        job.parameters = parameters::masked(&options.parameters, &scripts);
         blockers.extend(unfit(&job, &scripts));
         if job.tests.is_empty() && options.older_than_s.is_some() {
             let message =
@@ -80,11 +87,11 @@ impl PoolDriver {
         // Those that were begun first: they are out of service.
         servers.sort_by_key(|(machine, owner)| {
             let is_begun = Note::read(&machine.workload_annotations)
-                .is_some_and(|note| note.job == job && note.phase != Phase::Done);
+                .is_some_and(|note| note.job.is_same_as(&job) && note.phase != Phase::Done);
             (!is_begun, place(&owner.pool), machine.hostname.clone())
         });
         let (mut turns, mut done) = (Vec::new(), Vec::new());
-        let (mut warnings, mut away) = (Vec::new(), Vec::new());
+        let (mut warnings, mut away) = (seen.foreign_warnings(), Vec::new());
         let mut cut = Vec::new();
         for (machine, owner) in servers {
             let why_away = seen.why_away(machine, owner, options);
@@ -97,7 +104,12 @@ impl PoolDriver {
                 continue;
             }
             let note = Note::read(&machine.workload_annotations);
-            let own = note.filter(|note| note.job == job);
+            // An earlier release may have stored secrets, which must not be written again.
+            let own = note.filter(|note| note.job.is_same_as(&job));
+            let own = own.map(|note| Note {
+                job: job.clone(),
+                ..note
+            });
             if own.as_ref().is_some_and(|note| note.phase == Phase::Done) {
                 done.push(machine.hostname.clone());
                 continue;
@@ -164,10 +176,15 @@ impl PoolDriver {
             .saturating_add(options.between_s);
         let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
         let is_next = |machine: &Machine| turns.iter().any(|it| it.system_id == machine.system_id);
-        let agreement = Agreement::new(Purpose::Service, name, self.place(), fingerprint(options))
+        let masked = ServiceOptions {
+            parameters: job.parameters.clone(),
+            ..options.clone()
+        };
+        let agreement = Agreement::new(Purpose::Service, name, self.place(), fingerprint(&masked))
             .of_machines(&seen, is_next);
         let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
         Ok(ServiceWork {
+            job,
             preview: ServicePreview {
                 name: name.clone(),
                 machines: turns.iter().map(|server| server.hostname.clone()).collect(),
@@ -425,7 +442,7 @@ impl Seen {
         } else if options.concerns(owner)
             && note
                 .as_ref()
-                .is_some_and(|note| note.job == Job::of(options))
+                .is_some_and(|note| note.job.is_same_as(&Job::of(options)))
         {
             None
         } else {

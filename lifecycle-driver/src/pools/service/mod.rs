@@ -2,10 +2,12 @@
 //!
 //! What is done with a server is noted on it in MAAS, so that the same call goes on after an interruption with those that are left.
 
+mod after_tests;
 mod call;
 mod check;
 mod note;
 mod options;
+mod parameters;
 mod readiness;
 mod repair;
 mod replaced;
@@ -20,7 +22,7 @@ use futures_util::future::BoxFuture;
 use sdk_transport::Error;
 
 use call::Service;
-use note::Job;
+pub(super) use note::masked_annotation;
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
@@ -99,7 +101,7 @@ impl PoolDriver {
             driver: self,
             goal,
             options,
-            job: Job::of(options),
+            job: work.job,
             is_silent: false,
             report,
             program: own.program.to_string(),

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use lifecycle_core::Millis;
 use lifecycle_core::spec::RepairStep;
+use sdk_transport::redact::MASK;
 use serde::{Deserialize, Serialize};
 
 use super::options::ServiceOptions;
+use super::parameters::{self, Parameters};
 
 /// The key of the note.
 pub(super) const SERVICE: &str = "palette-maas.service";
@@ -17,7 +19,7 @@ pub(super) struct Job {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) tests: Vec<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub(super) parameters: BTreeMap<String, BTreeMap<String, String>>,
+    pub(super) parameters: Parameters,
     /// What is to bring a server back that did not answer, or that was asked for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) repair: Option<RepairStep>,
@@ -32,6 +34,12 @@ impl Job {
             parameters: options.parameters.clone(),
             repair: None,
         }
+    }
+
+    /// Returns whether both describe the same call. Masked parameters match any value.
+    pub(super) fn is_same_as(&self, other: &Self) -> bool {
+        (&self.tests, self.repair) == (&other.tests, other.repair)
+            && parameters::agree(&self.parameters, &other.parameters)
     }
 }
 
@@ -76,4 +84,20 @@ impl Note {
 /// Whether somebody services this machine: it is left alone meanwhile, also if a later version has written what is done with it.
 pub(in super::super) fn is_under_way(notes: &BTreeMap<String, String>) -> bool {
     notes.contains_key(SERVICE) && Note::read(notes).is_none_or(|note| note.phase != Phase::Done)
+}
+
+/// Returns the key and value of the service annotation with every parameter masked.
+///
+/// Earlier releases stored passwords in it. An unreadable value becomes `{}`, which still means "in progress".
+pub(in super::super) fn masked_annotation(
+    annotations: &BTreeMap<String, String>,
+) -> Option<(&'static str, String)> {
+    annotations.get(SERVICE)?;
+    let Some(mut note) = Note::read(annotations) else {
+        return Some((SERVICE, "{}".to_owned()));
+    };
+    for (_, value) in note.job.parameters.values_mut().flatten() {
+        MASK.clone_into(value);
+    }
+    Some(note.written())
 }

@@ -49,6 +49,10 @@ impl PoolDriver {
             let (status, power) = (&machine.status_name, &machine.power_state);
             return Some(format!("it is {status} and {power}"));
         }
+        // Ready checks and hooks never run for other users' machines.
+        if seen.shows_foreign {
+            return None;
+        }
         let port = goal.template_of(owner).and_then(|it| it.ready.port);
         let why = self.why_not(&seen.node_seen(machine, owner), port).await;
         why.or_else(|| seen.workers.as_ref()?.why_not_ready(&machine.system_id))

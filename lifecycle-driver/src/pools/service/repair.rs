@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use lifecycle_core::Millis;
 use lifecycle_core::spec::RepairStep;
-use maas_client::{Machine, NodeStatus, PowerOffOptions, PowerOnOptions, PowerState};
+use maas_client::{Machine, NodeStatus, PowerOffOptions, PowerState};
 use sdk_transport::{Error, ErrorKind};
 
 use super::call::Service;
@@ -13,6 +13,7 @@ use super::note::{Job, Note, SERVICE};
 use super::options::ServiceOptions;
 use super::turn::{START_S, Turn, within};
 use crate::operation::Reporter;
+use crate::pools::addresses;
 use crate::pools::codes::OTHER_PROGRAM;
 use crate::pools::driver::PoolDriver;
 use crate::pools::goal::PoolsGoal;
@@ -152,7 +153,7 @@ impl Turn<'_> {
     /// Cuts the power, and waits until it is off.
     pub(super) async fn cut_power(&self) -> Result<(), Error> {
         let name = &self.hostname;
-        let machine = self.machine().get().await?;
+        let machine = self.current_machine().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
         }
@@ -172,8 +173,9 @@ impl Turn<'_> {
         if machine.status == NodeStatus::FailedTesting {
             return self.forget_turn().await;
         }
-        if machine.status == NodeStatus::Deployed && machine.power_state == PowerState::Off {
-            let started = self.machine().power_on(&PowerOnOptions::new()).await;
+        if machine.status == NodeStatus::Deployed {
+            addresses::secure(self.driver, &machine, self.report).await?;
+            let started = self.driver.gate().power_on_if_off(&machine).await;
             // Its power controller may be what has failed.
             if let Err(error) = started
                 && error.kind() == ErrorKind::Unauthorized

@@ -146,7 +146,7 @@ impl Servers {
             }
             Whose::Cluster(cluster, manager) => (cluster, manager),
             Whose::Undescribed(name) => {
-                let seen = Seen::look(&self.driver, name, None).await?;
+                let seen = Seen::look(&self.driver, name, None).await?.or_foreign();
                 return Ok(PoolsGoal::without_document(seen.empty_pools()));
             }
         };

@@ -52,7 +52,7 @@ fn is_under_way(error: &Error) -> bool {
 impl Turn<'_> {
     /// Has the system go down before its server is restarted or tested: by whoever was named where MAAS would cut its power, else by MAAS.
     pub(super) async fn ask_to_shut_down(&self) -> Result<(), Error> {
-        let machine = self.machine().get().await?;
+        let machine = self.current_machine().await?;
         if machine.power_state == PowerState::Off {
             return Ok(());
         }

@@ -6,14 +6,16 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use lifecycle_core::{Millis, duration_text, ms_of};
-use maas_client::{MachineHandle, NodeStatus, PowerOnOptions, PowerState, TestOptions};
+use maas_client::{Machine, MachineHandle, NodeStatus, PowerState, TestOptions};
 use sdk_transport::{Error, ErrorKind, WaitOptions};
 use tokio::sync::Mutex;
 
 use super::call::Service;
 use super::note::{Note, Phase, SERVICE};
+use crate::Problem;
 use crate::follow::may_pass;
 use crate::operation::Reporter;
+use crate::pools::addresses;
 use crate::pools::codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::driver::PoolDriver;
 use crate::pools::hooks::Hook;
@@ -96,6 +98,9 @@ impl<'a> Turn<'a> {
             self.hold(false).await?;
             return Err(self.replaced().await);
         }
+        if !working.job.tests.is_empty() {
+            addresses::stop_tracking(self.driver, &self.machine().get().await?).await?;
+        }
         self.cordon(false).await?;
         self.hold(false).await?;
         self.service.note_out(name, false);
@@ -109,15 +114,22 @@ impl<'a> Turn<'a> {
         self.driver.maas.machine(&self.system_id)
     }
 
+    /// Reads the machine after querying its BMC, because the power state that MAAS stores can be five minutes old.
+    pub(super) async fn current_machine(&self) -> Result<Machine, Error> {
+        let machine = self.machine();
+        machine.query_power_state().await?;
+        machine.get().await
+    }
+
     /// Calls what a program asked for, with the server as it is now, unless it belongs to somebody else by now.
     pub(super) async fn call(&self, hook: Hook) -> Result<(), Error> {
         let (seen, hooks) = (self.service.look().await?, &self.driver.hooks);
         match seen.held_machine(&self.system_id) {
-            Some((machine, owner)) => {
+            Some((machine, owner)) if self.driver.identity.owns(machine).await? => {
                 let machine = seen.node_seen(machine, owner);
                 hooks.call(hook, &machine).await.map(drop)
             }
-            None => Ok(()),
+            _ => Ok(()),
         }
     }
 
@@ -224,12 +236,13 @@ impl<'a> Turn<'a> {
         let (name, tests) = (&self.hostname, job.tests.join(", "));
         self.report.begin(format!("testing {name}: {tests}")).await;
         let mut options = TestOptions::new().testing_scripts(job.tests.clone());
-        for (script, values) in job.parameters.clone() {
+        for (script, values) in self.service.options.parameters.clone() {
             for (name, value) in values {
                 options.parameters.insert(format!("{script}_{name}"), value);
             }
         }
         let machine = self.machine().get().await?;
+        addresses::track(self.driver, &machine).await?;
         let gate = self.driver.gate();
         gate.test(&machine, &options).await.map(drop)
     }
@@ -244,8 +257,8 @@ impl<'a> Turn<'a> {
             let left = Duration::from_millis(left_ms.unsigned_abs());
             self.driver.clock.sleep(left).await;
         }
-        let now = machine.get().await?;
         if note.job.tests.is_empty() {
+            let now = self.current_machine().await?;
             // One that has started since needs nothing more.
             let has_started = note.boot_id.is_some() && self.boot_id().await? != note.boot_id;
             if now.power_state != PowerState::Off && !has_started {
@@ -258,10 +271,15 @@ impl<'a> Turn<'a> {
             }
             return Ok(());
         }
-        if now.status == NodeStatus::FailedTesting {
-            // Otherwise MAAS would take the server for a free one once its tests pass.
-            machine.override_failed_testing(None).await?;
-            // What runs on it is MAAS's own.
+        let mut now = machine.get().await?;
+        let has_failed = now.status == NodeStatus::FailedTesting;
+        if has_failed {
+            // Otherwise MAAS would make the machine Ready once its tests pass.
+            now = self.driver.gate().override_failed_testing(&now).await?;
+        }
+        addresses::secure(self.driver, &now, self.report).await?;
+        if has_failed {
+            // Only MAAS's test system can be running, so no shutdown is needed.
             self.test().await?;
         } else if now.status == NodeStatus::Deployed {
             let has_passed = self.driver.has_passed_since(&self.system_id, note.since_ms);
@@ -270,6 +288,12 @@ impl<'a> Turn<'a> {
             }
         }
         let tested = machine.wait_tested(&WaitOptions::new()).await;
+        if tested.is_ok() {
+            return self.wait_for_test_system().await;
+        }
+        if let Err(error) = Box::pin(self.keep_addresses()).await {
+            self.report.warn(Problem::of_error(&error));
+        }
         tested.map(drop).map_err(|error| match error.kind() {
             ErrorKind::FailedState => error.with_hint(format!(
                 "{} stays out of service; the same call tests it again and goes on once it is mended",
@@ -279,38 +303,51 @@ impl<'a> Turn<'a> {
         })
     }
 
-    /// Waits until the server runs, and Kubernetes knows that it has started anew. Says whether its cluster keeps it.
+    /// Waits until the machine runs, and Kubernetes knows that it has rebooted. Returns whether its cluster keeps it.
     async fn come_back(&self, note: &Note) -> Result<bool, Error> {
         let (driver, goal, report) = (self.driver, self.service.goal, self.report);
-        let since_ms = report.now_ms();
-        let look = async || {
-            let why = match self.is_back(note).await? {
-                ControlFlow::Break(is_kept) => return Ok(ControlFlow::Break(is_kept)),
-                ControlFlow::Continue(why) => why,
-            };
-            let name = &self.hostname;
+        let (name, since_ms) = (&self.hostname, report.now_ms());
+        let check_deadline = |why: &str| {
             let within_s = self.service.back_within_s();
-            if report.now_ms().saturating_sub(since_ms) >= ms_of(within_s) {
-                let within = duration_text(within_s);
-                let message = format!("{name} is not back after {within}: {why}");
-                return Err(Error::new(ErrorKind::FailedState, message)
-                    .with_hint("it stays out of service; the same call goes on once it is ready"));
+            if report.now_ms().saturating_sub(since_ms) < ms_of(within_s) {
+                return Ok(());
             }
-            Ok(ControlFlow::Continue(format!("waiting for {name}: {why}")))
+            let message = format!(
+                "{name} is not back after {}: {why}",
+                duration_text(within_s)
+            );
+            Err(Error::new(ErrorKind::FailedState, message)
+                .with_hint("it stays out of service; the same call goes on once it is ready"))
         };
-        let is_kept = self.service.until(look).await?;
-        let seen = self.service.look().await?;
-        if is_kept && !driver.can_tell(goal, &seen, &self.system_id) {
-            let (name, time) = (&self.hostname, duration_text(BLIND_S));
-            report.step(format!(
-                "giving {name} {time} to start: nothing says when it has"
-            ));
-            driver
-                .clock
-                .sleep(Duration::from_secs(BLIND_S.into()))
-                .await;
+        loop {
+            let look = async || match self.is_back(note).await? {
+                ControlFlow::Break(is_kept) => Ok(ControlFlow::Break(is_kept)),
+                ControlFlow::Continue(why) => {
+                    check_deadline(&why)?;
+                    Ok(ControlFlow::Continue(format!("waiting for {name}: {why}")))
+                }
+            };
+            if !self.service.until(look).await? {
+                return Ok(false);
+            }
+            let seen = self.service.look().await?;
+            if !driver.can_tell(goal, &seen, &self.system_id) {
+                let time = duration_text(BLIND_S);
+                report.step(format!(
+                    "giving {name} {time} to start: nothing says when it has"
+                ));
+                driver
+                    .clock
+                    .sleep(Duration::from_secs(BLIND_S.into()))
+                    .await;
+            }
+            // If the BMC does not respond, the stored power state is all there is.
+            let power = self.machine().query_power_state().await;
+            if !matches!(power, Ok(PowerState::Off)) {
+                return Ok(true);
+            }
+            check_deadline("it powers off again")?;
         }
-        Ok(is_kept)
     }
 
     /// Whether the server is back, and its cluster keeps it; or what it lacks.
@@ -323,12 +360,8 @@ impl<'a> Turn<'a> {
                 None => ControlFlow::Continue("it does not belong to these pools any more".into()),
             });
         };
-        // MAAS leaves a server off that it took for switched off before. One that runs by now would lose its power.
-        if machine.status == NodeStatus::Deployed
-            && machine.power_state == PowerState::Off
-            && self.machine().query_power_state().await? != PowerState::On
-        {
-            self.machine().power_on(&PowerOnOptions::new()).await?;
+        if machine.status == NodeStatus::Deployed && machine.power_state == PowerState::Off {
+            driver.gate().power_on_if_off(machine).await?;
         }
         let why = driver.why_unready(goal, &seen, machine, owner).await;
         let workers = seen.workers.as_ref();

@@ -138,7 +138,7 @@ impl Service<'_> {
             let note = Note::read(&machine.workload_annotations);
             // Another program may have begun something else with it by now.
             if hostnames.contains(&machine.hostname)
-                && note.is_some_and(|note| note.job == self.job)
+                && note.is_some_and(|note| note.job.is_same_as(&self.job))
             {
                 let marks = vec![(SERVICE, String::new())];
                 self.driver.mark(&machine.system_id, marks).await?;

@@ -1,0 +1,98 @@
+//! `max_lost`: the limit on in-use machines that one change may release or redeploy.
+
+use std::collections::BTreeMap;
+
+use lifecycle_core::Pct;
+use sdk_transport::Error;
+
+use crate::agreement::{PoolNow, TOO_MANY_LOST};
+
+/// A limit, with where it was set.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum LossLimit {
+    /// An argument of the call, or a flag of the command.
+    Call(Pct),
+    /// The field of the document.
+    Document(Pct),
+}
+
+impl LossLimit {
+    /// Checks that `name` may lose this many of its in-use machines.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`]. `consequence` says what happens instead.
+    pub(crate) fn check(
+        self,
+        name: &str,
+        lost: u32,
+        in_use: u32,
+        consequence: &str,
+    ) -> Result<(), Error> {
+        // A name in backticks is an argument, which the CLI and Node show in their own spelling.
+        let (limit, source, hint) = match self {
+            Self::Call(limit) => (limit, "`max_lost`", "if this is intended, raise `max_lost`"),
+            Self::Document(limit) => (
+                limit,
+                "max_lost in the document",
+                "if this is intended, raise max_lost in the document, or override it with `max_lost` for this call",
+            ),
+        };
+        if lost <= limit.down(in_use) {
+            return Ok(());
+        }
+        let message = format!(
+            "{name} would lose {lost} of {in_use} machines in use, and {source} allows {limit}; {consequence}"
+        );
+        Err(Error::refused(TOO_MANY_LOST, message).with_hint(hint))
+    }
+}
+
+/// What the update of a cluster was expected to lose when it started.
+///
+/// An update takes several requests. If a pool is enlarged between two of them, a later request would also remove or replace the added nodes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ClusterLosses {
+    limit: Option<LossLimit>,
+    planned: u32,
+    in_use: u32,
+    /// By pool: the larger of its size at the start and its size in the document.
+    largest: BTreeMap<String, u32>,
+}
+
+impl ClusterLosses {
+    pub(crate) fn new(
+        limit: Option<LossLimit>,
+        planned: u32,
+        in_use: u32,
+        pools: Vec<PoolNow>,
+    ) -> Self {
+        let pools = pools.into_iter();
+        Self {
+            limit,
+            planned,
+            in_use,
+            largest: pools.map(|it| (it.name, it.size.max(it.wanted))).collect(),
+        }
+    }
+
+    /// Checks the limit again before a request, with the pools as they are now.
+    ///
+    /// # Errors
+    /// As [`LossLimit::check`].
+    pub(crate) fn check(&self, name: &str, pools: &[PoolNow]) -> Result<(), Error> {
+        let Some(limit) = self.limit else {
+            return Ok(());
+        };
+        let (mut lost, mut in_use) = (self.planned, self.in_use);
+        for pool in pools {
+            let expected = self.largest.get(&pool.name).copied();
+            let added = pool.size.saturating_sub(expected.unwrap_or(pool.wanted));
+            in_use = in_use.saturating_add(added);
+            lost = lost.saturating_add(match pool.is_replaced {
+                true => added,
+                false => added.min(pool.size.saturating_sub(pool.wanted)),
+            });
+        }
+        limit.check(name, lost, in_use, "no further change was requested")
+    }
+}

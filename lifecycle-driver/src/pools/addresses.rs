@@ -1,0 +1,126 @@
+//! Protects the automatic IP addresses of a deployed machine during its tests.
+//!
+//! MAAS releases them when the machine powers off in Failed testing, although the installed system keeps using them. MAAS cannot assign them to
+//! a deployed machine again, so a released address is reserved until the machine itself is released.
+
+use std::collections::BTreeSet;
+
+use maas_client::{IpAddressFilter, LinkMode, Machine, ReleaseIpAddress, ReserveIpAddress};
+use sdk_transport::{Error, ErrorKind};
+
+use super::codes::ADDRESS_RESERVED;
+use super::driver::PoolDriver;
+use super::marks::{ADDRESSES, RESERVED_ADDRESSES};
+use crate::Problem;
+use crate::follow::may_pass;
+use crate::operation::Reporter;
+
+fn annotated<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
+    let value = machine.workload_annotations.get(key);
+    value.iter().flat_map(|it| it.split_whitespace()).collect()
+}
+
+async fn annotate(
+    driver: &PoolDriver,
+    machine: &Machine,
+    key: &str,
+    addresses: BTreeSet<&str>,
+) -> Result<(), Error> {
+    if addresses == annotated(machine, key) {
+        return Ok(());
+    }
+    let value = Vec::from_iter(addresses).join(" ");
+    driver.mark(&machine.system_id, vec![(key, value)]).await
+}
+
+/// The addresses that the installed system uses, including those that are reserved for it.
+pub(super) fn all(machine: &Machine) -> Vec<String> {
+    let mut addresses = machine.ip_addresses.clone();
+    let reserved = annotated(machine, RESERVED_ADDRESSES).into_iter();
+    addresses.extend(reserved.map(str::to_owned));
+    addresses
+}
+
+/// Records the automatic addresses before a test starts, so that any process can detect their loss.
+pub(super) async fn track(driver: &PoolDriver, machine: &Machine) -> Result<(), Error> {
+    let links = machine.interface_set.iter().flat_map(|it| &it.links);
+    let automatic = links.filter(|link| link.mode == LinkMode::Auto);
+    let mut addresses = annotated(machine, ADDRESSES);
+    addresses.extend(automatic.filter_map(|link| link.ip_address.as_deref()));
+    annotate(driver, machine, ADDRESSES, addresses).await
+}
+
+/// Whether the machine has automatic addresses that a failed test puts at risk.
+pub(super) fn are_tracked(machine: &Machine) -> bool {
+    machine.workload_annotations.contains_key(ADDRESSES)
+}
+
+/// Removes the record of [`track`].
+pub(super) async fn stop_tracking(driver: &PoolDriver, machine: &Machine) -> Result<(), Error> {
+    annotate(driver, machine, ADDRESSES, BTreeSet::new()).await
+}
+
+/// Reserves each tracked address that MAAS has released, and reports it.
+///
+/// # Errors
+/// [`StateConflict`](ErrorKind::StateConflict) names an address that can no longer be reserved. The machine must then stay off.
+pub(super) async fn secure(
+    driver: &PoolDriver,
+    machine: &Machine,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let (name, held) = (&machine.hostname, all(machine));
+    let mut reserved = annotated(machine, RESERVED_ADDRESSES);
+    let tracked = annotated(machine, ADDRESSES).into_iter();
+    for address in tracked.filter(|address| !held.iter().any(|it| it == address)) {
+        reserve(driver, machine, address).await?;
+        reserved.insert(address);
+        annotate(driver, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
+        let message = format!(
+            "MAAS released the address {address} of {name} after a failed test; the address is now reserved, because the installed system still uses it"
+        );
+        let hint = format!("redeploy {name} to give it an address and a DNS record in MAAS again");
+        report.warn(Problem::warning(ADDRESS_RESERVED, message).hint(hint));
+    }
+    Ok(())
+}
+
+async fn reserve(driver: &PoolDriver, machine: &Machine, address: &str) -> Result<(), Error> {
+    let api = driver.maas.ip_addresses();
+    let Err(error) = api.reserve(&ReserveIpAddress::new().ip(address)).await else {
+        return Ok(());
+    };
+    // An interrupted run may have reserved it already.
+    let own = api.list(&IpAddressFilter::new().ip(address)).await?;
+    if own.iter().any(|it| it.ip.as_deref() == Some(address)) {
+        return Ok(());
+    }
+    if may_pass(&error) {
+        return Err(error);
+    }
+    let (name, id) = (&machine.hostname, &machine.system_id);
+    let message = format!(
+        "{name} cannot return to service: MAAS released its address {address} after a failed test, and it cannot be reserved: {}",
+        error.message()
+    );
+    let hint = format!(
+        "free {address} in MAAS and repeat the same call, or release the machine with `maas <profile> machine release {id}` so that it is replaced"
+    );
+    Err(Error::new(ErrorKind::StateConflict, message).with_hint(hint))
+}
+
+/// Frees the addresses that were reserved for a machine that has left its pool. A failure is reported as a warning.
+pub(super) async fn release_reserved(driver: &PoolDriver, machine: &Machine, report: &Reporter) {
+    let api = driver.maas.ip_addresses();
+    for address in annotated(machine, RESERVED_ADDRESSES) {
+        if let Err(error) = api.release(address, &ReleaseIpAddress::new()).await {
+            let message = format!(
+                "the address {address} of {} may still be reserved: {}",
+                machine.hostname,
+                error.message()
+            );
+            let hint = format!("run `palette-maas maas ip-addresses release {address}`");
+            report.warn(Problem::warning(ADDRESS_RESERVED, message).hint(hint));
+        }
+    }
+}

@@ -1,0 +1,269 @@
+//! Enforces `max_lost` on machine pools at every poll, before a machine is drained or released.
+//!
+//! The check of the plan at the start is not enough: a watch can read a document that cannot be planned yet, and machines can be unlocked or
+//! become ready during a run.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{Action, ClusterSpec, Millis, Node, Verb, World};
+use maas_client::Machine;
+use sdk_transport::Error;
+
+use super::gate::serves;
+use super::goal::PoolsGoal;
+use super::marks::{CREATED, JOINED, LEAVING, moment};
+use super::seen::{RETURNING, Seen};
+use crate::agreement::Bounds;
+use crate::look::count;
+
+/// A desired state. The limit counts per change, and scaling a pool is a change too.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Change {
+    document: String,
+    sizes: BTreeMap<String, u32>,
+}
+
+impl Change {
+    pub(super) fn of(goal: &PoolsGoal) -> Self {
+        let pools = goal.spec.pools();
+        Self {
+            document: goal.fingerprint.clone(),
+            sizes: pools.map(|pool| (pool.id.clone(), pool.size)).collect(),
+        }
+    }
+}
+
+/// A system ID with the time of allocation, because a released machine can join its pool again.
+type Allocation = (String, Option<Millis>);
+
+fn allocation(machine: &Machine) -> Allocation {
+    let allocated_ms = moment(&machine.workload_annotations, CREATED);
+    (machine.system_id.clone(), allocated_ms)
+}
+
+/// A member that has not been released.
+struct Member<'a> {
+    allocation: Allocation,
+    pool: &'a str,
+    /// It is ready or has been, or it was deployed when the change began.
+    is_in_use: bool,
+    is_ready: bool,
+    is_outdated: bool,
+    /// It has failed, or an operator has asked for its replacement.
+    needs_replacing: bool,
+    /// It is locked, in maintenance or cordoned by a person, so the engine does not release it.
+    is_pinned: bool,
+    /// It is being drained, or the engine has just decided to drain or release it.
+    is_leaving: bool,
+}
+
+/// The losses of the current change.
+#[derive(Default)]
+pub(super) struct Losses {
+    ignores_document_limit: bool,
+    change: Option<Change>,
+    /// The machines that were in use when the change began.
+    baseline: BTreeSet<Allocation>,
+    /// The machines that have been allowed to leave, each with whether it counts towards the limit.
+    admitted: BTreeMap<Allocation, bool>,
+    /// Up-to-date members that have been unhealthy. If one recovers after its replacement was deployed, the surplus is part of that repair.
+    were_unhealthy: BTreeSet<Allocation>,
+    refusal: Option<Error>,
+}
+
+impl Losses {
+    /// For deletions, to which the limit of a document does not apply.
+    pub(super) fn ignore_document_limit(&mut self) {
+        self.ignores_document_limit = true;
+    }
+
+    /// Why the last call of [`Losses::enforce`] stopped the change.
+    pub(super) fn take_refusal(&mut self) -> Option<Error> {
+        self.refusal.take()
+    }
+
+    /// Removes the actions that would start or prepare a loss, if the change as a whole exceeds the limit. Repairs, and replacements that have
+    /// started, continue.
+    pub(super) fn enforce(
+        &mut self,
+        bounds: &Bounds,
+        goal: &PoolsGoal,
+        seen: &Seen,
+        world: &World,
+        actions: &mut Vec<Action>,
+    ) {
+        self.track(Change::of(goal), seen);
+        let members = self.members(&goal.spec, seen, world, actions);
+        self.forget_cancelled(&members);
+        let mut pending = Pending::default();
+        let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
+        for pool in pools {
+            let size = goal.spec.pool(pool).map_or(0, |pool| pool.size);
+            let of_pool: Vec<&Member<'_>> = members.iter().filter(|it| it.pool == pool).collect();
+            self.assess(&of_pool, size, &mut pending);
+        }
+        let of_document = goal.document.as_ref().and_then(|it| it.max_lost);
+        let limit = bounds.loss_limit(of_document.filter(|_| !self.ignores_document_limit));
+        self.refusal = limit.filter(|_| pending.count > 0).and_then(|limit| {
+            let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
+            let in_use = count(self.baseline.iter()).max(lost);
+            let consequence = "no further machine is released for this change";
+            limit.check(&seen.name, lost, in_use, consequence).err()
+        });
+        if self.refusal.is_none() {
+            let starting = pending.starting.into_iter();
+            self.admitted.extend(starting.map(|it| (it, true)));
+            return;
+        }
+        actions.retain(|action| match &action.verb {
+            Verb::Allocate { .. } => !pending
+                .full_pools
+                .contains(action.pool().unwrap_or_default()),
+            _ => victim(action, seen).is_none_or(|it| !pending.starting.contains(&allocation(it))),
+        });
+    }
+
+    /// Starts counting again if the desired state has changed.
+    fn track(&mut self, change: Change, seen: &Seen) {
+        if self.change.as_ref() == Some(&change) {
+            return;
+        }
+        let in_use = seen.held_machines().filter(|machine| serves(machine));
+        *self = Self {
+            ignores_document_limit: self.ignores_document_limit,
+            change: Some(change),
+            baseline: in_use.map(allocation).collect(),
+            ..Self::default()
+        };
+    }
+
+    fn members<'a>(
+        &self,
+        spec: &ClusterSpec,
+        seen: &'a Seen,
+        world: &World,
+        actions: &[Action],
+    ) -> Vec<Member<'a>> {
+        let nodes = world.observed.nodes.iter();
+        let nodes: BTreeMap<&str, &Node> = nodes
+            .filter_map(|node| Some((node.system_id.as_deref()?, node)))
+            .collect();
+        let victims = actions.iter().filter_map(|action| victim(action, seen));
+        let victims: BTreeSet<&str> = victims.map(|machine| &*machine.system_id).collect();
+        let present = seen
+            .ours()
+            .filter(|(it, _)| !RETURNING.contains(&it.status));
+        let members = present.map(|(machine, owner)| {
+            let (allocation, annotations) = (allocation(machine), &machine.workload_annotations);
+            let pool = owner.pool.as_deref().unwrap_or_default();
+            let node = nodes.get(&*machine.system_id);
+            let is = |test: fn(&Node) -> bool| node.is_some_and(|node| test(node));
+            let is_ready = is(|node| node.ready.is_true());
+            let is_draining = annotations.contains_key(LEAVING);
+            let revision = node.and_then(|node| node.revision.as_ref());
+            Member {
+                is_in_use: is_ready
+                    || annotations.contains_key(JOINED)
+                    || self.baseline.contains(&allocation),
+                is_ready,
+                is_outdated: spec
+                    .pool(pool)
+                    .is_none_or(|pool| revision.is_some_and(|it| *it != pool.revision)),
+                needs_replacing: is(|node| node.must_go.is_some() || node.failed.is_some()),
+                is_pinned: machine.locked
+                    || seen.is_in_maintenance(machine)
+                    || is(|node| node.cordoned) && !is_draining,
+                is_leaving: is_draining || victims.contains(&*machine.system_id),
+                allocation,
+                pool,
+            }
+        });
+        members.collect()
+    }
+
+    /// A machine whose drain was cancelled is not lost.
+    fn forget_cancelled(&mut self, members: &[Member<'_>]) {
+        for member in members.iter().filter(|member| !member.is_leaving) {
+            self.admitted.remove(&member.allocation);
+        }
+    }
+
+    /// Adds the losses that one pool still faces, and admits the machines that leave for a repair.
+    fn assess(&mut self, members: &[&Member<'_>], size: u32, pending: &mut Pending) {
+        let mut members = members.to_vec();
+        members.retain(|member| !self.admitted.contains_key(&member.allocation));
+        let is_failing =
+            |it: &Member<'_>| it.needs_replacing || it.is_in_use && !it.is_ready && !it.is_outdated;
+        let mut usable = count(members.iter().filter(|it| !is_failing(it)));
+        if let Some(first) = members.first().filter(|_| usable >= size) {
+            pending.full_pools.insert(first.pool.to_owned());
+        }
+        members.retain(|member| member.is_in_use);
+        let failing = members.iter().filter(|it| is_failing(it));
+        let failing = failing.map(|member| member.allocation.clone());
+        self.were_unhealthy.extend(failing);
+        let mut surplus = self.surplus(&members, size);
+        pending.count += surplus;
+        for member in &members {
+            let is_expected = member.is_outdated && !member.needs_replacing && !member.is_pinned;
+            pending.count += u32::from(is_expected);
+            if !member.is_leaving {
+                continue;
+            }
+            let counts = if member.needs_replacing {
+                false
+            } else if is_expected {
+                true
+            } else if surplus > 0 {
+                surplus -= 1;
+                true
+            } else if is_failing(member) || usable > size && self.ends_repair(&members) {
+                false
+            } else {
+                pending.count += 1;
+                true
+            };
+            usable = usable.saturating_sub(u32::from(!is_failing(member)));
+            if counts {
+                pending.starting.insert(member.allocation.clone());
+            } else {
+                self.admitted.insert(member.allocation.clone(), false);
+            }
+        }
+    }
+
+    /// How many up-to-date machines must leave because the pool is smaller than it was when the change began.
+    fn surplus(&self, members: &[&Member<'_>], size: u32) -> u32 {
+        let current = members.iter().filter(|member| {
+            !member.is_outdated
+                && !member.needs_replacing
+                && self.baseline.contains(&member.allocation)
+        });
+        let releasable = count(current.clone().filter(|member| !member.is_pinned));
+        count(current).saturating_sub(size).min(releasable)
+    }
+
+    /// Whether a member has recovered, which excuses one surplus machine.
+    fn ends_repair(&mut self, members: &[&Member<'_>]) -> bool {
+        let mut ready = members.iter().filter(|member| member.is_ready);
+        ready.any(|member| self.were_unhealthy.remove(&member.allocation))
+    }
+}
+
+/// The losses that a change still faces.
+#[derive(Default)]
+struct Pending {
+    count: u32,
+    /// The machines among them that would start to leave now.
+    starting: BTreeSet<Allocation>,
+    /// Pools that need a new machine only to replace one that works.
+    full_pools: BTreeSet<String>,
+}
+
+/// The machine that an action drains or releases.
+fn victim<'a>(action: &Action, seen: &'a Seen) -> Option<&'a Machine> {
+    match action.verb {
+        Verb::Drain { .. } | Verb::Release { .. } => seen.target_of(action),
+        _ => None,
+    }
+}
