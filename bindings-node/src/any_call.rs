@@ -1,4 +1,4 @@
-//! Calls that have no definition: the user says what is sent.
+//! Raw requests to endpoints that have no typed method.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use maas_client::{AnyCall, Method};
@@ -30,7 +30,7 @@ fn parts<T: DeserializeOwned + Default>(
     Ok((method, path, content.transpose()?.unwrap_or_default()))
 }
 
-/// Answers status, headers and body as they came.
+/// Sends a raw MAAS request, and returns the response's status, headers and body.
 pub(crate) async fn maas(
     client: &maas_client::Client,
     arguments: Map<String, Value>,
@@ -56,7 +56,7 @@ struct Content {
     body: Option<Value>,
 }
 
-/// Answers the JSON value that came.
+/// Sends a raw Palette request, and returns the JSON response.
 pub(crate) async fn palette(
     client: &palette_client::Client,
     arguments: Map<String, Value>,

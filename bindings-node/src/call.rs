@@ -1,4 +1,6 @@
-//! How one call crosses the border: arguments in, an envelope out; beside it cancellation, and what is told meanwhile.
+//! Passes calls between JavaScript and Rust, with cancellation and progress messages.
+//!
+//! Arguments arrive as JSON text. Results return in a JSON envelope: `{"value": …}` or `{"error": …}`.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -22,25 +24,26 @@ use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 use tracing::instrument::WithSubscriber;
 
-/// The elements of a list cross in pieces of about this size: one text of all would need the memory twice, and V8 holds
-/// no text beyond half a gibibyte.
+/// Approximate size, in bytes, of each chunk of list items passed to JavaScript.
+///
+/// A single string would double the memory use, and V8 limits strings to 512 MiB.
 const PIECE: usize = 1 << 20;
 
-/// What the facade wants to know of a call, beside what its caller gave.
+/// The extra information that the TypeScript layer requests for a call.
 #[napi(object)]
 #[derive(Clone, Default)]
 pub struct Wanted {
-    /// What is traced.
+    /// Whether to report log records.
     pub records: Option<bool>,
-    /// The heads of all answers.
+    /// Whether to report the status and headers of each response.
     pub heads: Option<bool>,
-    /// Each look of a waiter. Then the options are those of a wait.
+    /// Whether to report each poll. If set, the call's options are parsed as wait options.
     pub looks: Option<bool>,
-    /// The page that this token stands for.
+    /// The token of the page to fetch.
     pub page: Option<String>,
 }
 
-/// One call, as both sides hold it: cancelled from one, telling from the other.
+/// A handle to one call. JavaScript uses it to cancel the call and to collect messages from Rust.
 #[napi]
 #[derive(Default)]
 pub struct CallHandle {
@@ -51,12 +54,12 @@ pub struct CallHandle {
     interrupt: OnceLock<Interrupt>,
 }
 
-/// Ends a call and says what it has changed by then; nothing if that is nothing.
+/// Interrupts a call, and returns an error that describes the changes it has made, if any.
 type Interrupt = Box<dyn Fn() -> Option<Error> + Send + Sync>;
 
 #[napi]
 impl CallHandle {
-    /// A handle that is not cancelled.
+    /// Creates a handle for a new call.
     #[napi(constructor)]
     pub fn new(wanted: Option<Wanted>) -> Self {
         Self {
@@ -65,26 +68,27 @@ impl CallHandle {
         }
     }
 
-    /// Ends the call: what it awaits is dropped.
+    /// Cancels the call by dropping its future.
     #[napi]
     pub fn cancel(&self) {
         self.token.cancel();
     }
 
-    /// Lets the call change nothing more, and says what it may have left behind, as an error in JSON text; nothing if that is nothing.
+    /// Stops the call from making further changes. Returns a JSON error that describes any resources it may have left
+    /// behind.
     #[napi]
     pub fn left(&self) -> Option<String> {
         let left = self.interrupt.get().and_then(|interrupt| interrupt());
         left.map(|left| error_json(&left).to_string())
     }
 
-    /// What was told since the last time, in order, as JSON texts.
+    /// Takes the messages queued since the last call, in order, as JSON strings.
     #[napi]
     pub fn take_told(&self) -> Vec<String> {
         std::mem::take(&mut self.told.lock())
     }
 
-    /// The next elements of the list that the call answered, as the JSON text of an array; nothing at the end.
+    /// Takes the next chunk of a list result as a JSON array, or returns `None` at the end.
     #[napi]
     pub fn take_elements(&self) -> Option<String> {
         let mut elements = self.elements.lock();
@@ -100,7 +104,7 @@ impl CallHandle {
 }
 
 impl CallHandle {
-    /// The log of what the call changes. `interrupted` makes of it what is said if the call is ended before its answer.
+    /// Returns the log in which the call records its changes. If the call is interrupted, `interrupted` describes them.
     pub(crate) fn note(
         &self,
         interrupted: impl Fn(&ChangeLog) -> Option<Error> + Send + Sync + 'static,
@@ -112,8 +116,8 @@ impl CallHandle {
     }
 }
 
-/// What one side leaves for the other. It waits here rather than in the queue of a listener, so that all of it can be taken
-/// before the call's promise settles.
+/// Data that Rust queues for JavaScript. It bypasses the listener's queue, so that JavaScript can take all of it before
+/// the promise settles.
 #[derive(Default)]
 struct Shared<T>(Arc<Mutex<T>>);
 
@@ -129,10 +133,10 @@ impl<T> Shared<T> {
     }
 }
 
-/// Is called when something was told. It is weak: listening alone does not keep the process alive.
+/// A callback that signals a new message. It is a weak reference, so it does not keep the process alive.
 pub(crate) type Listener = Arc<ThreadsafeFunction<String, (), String, Status, false, true>>;
 
-/// Tells the other side.
+/// Sends messages to JavaScript during a call.
 #[derive(Clone)]
 pub(crate) struct Tell {
     told: Shared<Vec<String>>,
@@ -149,14 +153,14 @@ impl Tell {
     }
 }
 
-/// What an operation answers: JSON text of its value.
+/// The result of a call, as JSON text.
 pub(crate) type Answer = Result<String, Error>;
 
-/// One call, as the native side sees it.
+/// The arguments and options of one call, as the native module receives them.
 pub(crate) struct Asked {
     /// The arguments as JSON text.
     pub(crate) arguments: String,
-    /// What the caller set for this call, as JSON text.
+    /// The per-call options as JSON text.
     pub(crate) options: String,
     pub(crate) wanted: Wanted,
     pub(crate) tell: Tell,
@@ -169,13 +173,13 @@ impl Asked {
         read(&self.arguments)
     }
 
-    /// Hands the elements of a list over; the answer says the rest.
+    /// Passes the items of a list to JavaScript, separately from the rest of the result.
     pub(crate) fn hand_over(&self, elements: Vec<Box<str>>) {
         *self.elements.lock() = elements.into();
     }
 }
 
-/// Reads JSON text that the facade made of the caller's objects.
+/// Deserializes JSON text that the TypeScript layer built from the caller's objects.
 pub(crate) fn read<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
     from_json("", json, Quoting::Never).map_err(|error| {
         // A position would be one in our own JSON text, which the caller never saw.
@@ -187,7 +191,7 @@ pub(crate) fn read<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
     })
 }
 
-/// Reads the environment of the caller, JSON text of an object. What it holds is not quoted.
+/// Parses the caller's environment variables from a JSON object. Errors never include the values.
 pub(crate) fn environment(json: &str) -> Result<Environment, Error> {
     let variables: BTreeMap<String, Value> = read(json)?;
     // An object that a program has put in the place of `process.env` can have any values.
@@ -215,7 +219,7 @@ fn without_position(message: &str) -> String {
     }
 }
 
-/// Turns a value into an answer.
+/// Serializes a value as the result of a call.
 pub(crate) fn answer<T: Serialize>(value: &T) -> Answer {
     serde_json::to_string(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }
@@ -267,7 +271,7 @@ where
     })
 }
 
-/// The envelope of an answer.
+/// Wraps a result in its JSON envelope.
 pub(crate) fn envelope(answer: Answer) -> String {
     match answer {
         Ok(value) => format!("{{\"value\":{value}}}"),

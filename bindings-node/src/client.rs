@@ -1,4 +1,4 @@
-//! The clients of MAAS and of Palette: one entry for all their calls.
+//! The native client for both MAAS and Palette, with one entry point for all calls.
 
 use std::sync::{
     Arc, Mutex, PoisonError,
@@ -26,7 +26,7 @@ pub(crate) enum Client {
     Palette(palette_client::Client),
 }
 
-/// The same for each of them.
+/// Evaluates an expression with the inner client, whether it is a MAAS or a Palette client.
 macro_rules! each {
     ($self:expr, $client:ident => $same:expr) => {
         match $self {
@@ -36,25 +36,27 @@ macro_rules! each {
     };
 }
 
-/// A client; empty before it is opened and after it is closed.
+/// A MAAS or Palette client. It is unusable before `open` and after `close`.
 #[napi]
 #[derive(Default)]
 pub struct NativeClient {
     client: Mutex<Option<Client>>,
-    /// Shared by the clients of all scopes: one is closed with the others.
+    /// Whether the client is closed. Shared with all clients derived from this client.
     closed: Arc<AtomicBool>,
 }
 
 #[napi]
 impl NativeClient {
-    /// A client that is not configured.
+    /// Creates an unconfigured client. Call `open` next.
     #[napi(constructor)]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Configures the client of this API and returns the envelope of its URL. What its options leave open is in `environment`. With a testbed, waiters
-    /// follow its clock; the authorities in the file `authorities` are trusted as well.
+    /// Configures the client for `api`, and returns its base URL in a JSON envelope.
+    ///
+    /// Settings that are missing from the options come from `environment`. If a testbed is given, waits use its
+    /// simulated clock. The CA certificates in the file `authorities` are trusted in addition to the defaults.
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
@@ -84,14 +86,14 @@ impl NativeClient {
         }))
     }
 
-    /// Lets go of the connections.
+    /// Closes the client's connections.
     #[napi]
     pub fn close(&self) {
         self.closed.store(true, Ordering::Relaxed);
         self.lock().take();
     }
 
-    /// Palette's client for a project, or for the tenant if none is named.
+    /// Returns a Palette client scoped to a project, or to the tenant if no project is given.
     #[napi]
     pub fn scoped(&self, project: Option<String>) -> Self {
         let client = self.lock().clone().map(|client| match (client, project) {
@@ -105,7 +107,7 @@ impl NativeClient {
         }
     }
 
-    /// The same client for the calls of one handle: it looks the handle's name up once.
+    /// Returns a copy of the client for one handle, which resolves the handle's name only once.
     #[napi]
     pub fn for_handle(&self) -> Self {
         let client = self.lock().clone();
@@ -115,7 +117,7 @@ impl NativeClient {
         }
     }
 
-    /// Carries one call out, e.g. `MachineHandle.deploy`.
+    /// Calls an API method by name, such as `MachineHandle.deploy`.
     #[napi(ts_return_type = "Promise<string>")]
     #[allow(
         clippy::too_many_arguments,
@@ -166,7 +168,7 @@ impl NativeClient {
     }
 }
 
-/// The client that these options describe. Without URL and key both are read from the environment.
+/// Builds a client from the options. Without a URL and API key, reads both from the environment.
 fn configure(
     api: &str,
     options: Map<String, Value>,
@@ -241,7 +243,7 @@ fn take(options: &mut Given, name: &str) -> Result<Option<String>, Error> {
     }
 }
 
-/// Carries one call out with what the caller set for it.
+/// Runs one call with its per-call options.
 async fn carry_out(mut client: Client, name: &str, asked: &Asked) -> Answer {
     let mut arguments: Map<String, Value> = asked.read()?;
     let looks = asked.wanted.looks.is_some();
@@ -302,7 +304,7 @@ async fn carry_out(mut client: Client, name: &str, asked: &Asked) -> Answer {
     answer
 }
 
-/// The answer as JSON text, with the elements of a list beside it.
+/// Converts a response to JSON text. List items are passed separately.
 fn text(answered: definition::Answer, asked: &Asked) -> Answer {
     match answered {
         definition::Answer::Value(text) => Ok(text),

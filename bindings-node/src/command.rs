@@ -1,8 +1,8 @@
-//! The command `palette-maas`.
+//! Entry point of the `palette-maas` CLI.
 
 use napi_derive::napi;
 
-/// Runs the command and gives its exit code; `program` is what starts it again.
+/// Runs the `palette-maas` CLI and returns its exit code. `program` is the command that relaunches the CLI.
 #[napi]
 pub fn run_command(program: Vec<String>, arguments: Vec<String>) -> u8 {
     let words = |words: Vec<String>| words.into_iter().map(Into::into).collect();

@@ -1,4 +1,4 @@
-//! The driver: clusters created, rolled and deleted, as operations that tell what happens.
+//! Bindings for the driver, which creates, updates and deletes clusters and reports progress events.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -21,7 +21,7 @@ use crate::{
     client::{Client, NativeClient},
 };
 
-/// How a driver is configured, beside its clients.
+/// Options for creating a driver.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Options {
@@ -49,7 +49,7 @@ impl Options {
     }
 }
 
-/// A driver; empty before it is opened.
+/// The native driver. It is unusable until it is opened.
 #[napi]
 #[derive(Default)]
 pub struct NativeDriver {
@@ -58,13 +58,14 @@ pub struct NativeDriver {
 
 #[napi]
 impl NativeDriver {
-    /// A driver without clients.
+    /// Creates an unconfigured driver.
     #[napi(constructor)]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Gives it its clients, or that of MAAS alone for pools of machines. Returns an envelope of nothing.
+    /// Sets the driver's MAAS and Palette clients, or only the MAAS client for machine pools. Returns an empty JSON
+    /// envelope.
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
@@ -99,7 +100,7 @@ impl NativeDriver {
         }))
     }
 
-    /// Gives it a client of MAAS and the place of a management cluster of Cluster API. Returns an envelope of nothing.
+    /// Sets the driver's MAAS client and Cluster API management cluster. Returns an empty JSON envelope.
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
@@ -129,7 +130,7 @@ impl NativeDriver {
         }))
     }
 
-    /// Answers a question.
+    /// Calls a driver method that returns a single result, such as `check` or `preview`, by name.
     #[napi(ts_return_type = "Promise<string>")]
     #[allow(
         clippy::too_many_arguments,
@@ -166,7 +167,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// An operation under way.
+/// A running driver operation.
 #[napi]
 #[derive(Default)]
 pub struct NativeOperation {
@@ -177,13 +178,14 @@ pub struct NativeOperation {
 
 #[napi]
 impl NativeOperation {
-    /// An operation that was not begun.
+    /// Creates an operation that has not started. Call `begin` next.
     #[napi(constructor)]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Checks what is asked for; the operation asks questions for these hooks. Returns an envelope of nothing.
+    /// Validates the arguments and prepares the operation. `hooks` names the caller's hooks. Returns an empty JSON
+    /// envelope.
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
@@ -213,13 +215,13 @@ impl NativeOperation {
         }))
     }
 
-    /// Answers a question: with why the hook failed, or whether the machine is ready.
+    /// Reports the result of a hook call: the error message if the hook failed, or whether the machine is ready.
     #[napi]
     pub fn answer(&self, question: u32, failure: Option<String>, ready: bool) {
         lock(&self.answers).give(question, failure.map_or(Ok(ready), Err));
     }
 
-    /// Carries it out, telling each event and each question.
+    /// Runs the operation, and sends each event and hook request to JavaScript.
     #[napi(ts_return_type = "Promise<string>")]
     pub fn run<'env>(
         &self,
@@ -252,7 +254,8 @@ impl NativeOperation {
         )
     }
 
-    /// What exists by now because of it, or may exist; and what it leaves if it is stopped now, in words.
+    /// Returns the resources that the operation has or may have created, and a description of what stopping now would
+    /// leave behind.
     #[napi]
     pub fn left(&self) -> String {
         let left = lock(&self.left).as_ref().map(|left| left());
@@ -261,7 +264,7 @@ impl NativeOperation {
     }
 }
 
-/// The values of a document of this kind in a YAML text, and its warnings, in an envelope.
+/// Parses a document of the given kind from YAML. Returns its fields and warnings in a JSON envelope.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
@@ -271,7 +274,7 @@ pub fn read_document(kind: String, text: String, file: String) -> String {
     envelope(plain::read_document(&kind, &text, &file))
 }
 
-/// The text of a document's file, in the encodings in which editors save it, in an envelope.
+/// Decodes the bytes of a document file, detecting common text encodings. Returns the text in a JSON envelope.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
@@ -281,7 +284,7 @@ pub fn document_text(bytes: Buffer, file: String) -> String {
     envelope(document::decode(&bytes, &file).map(|text| Value::String(text).to_string()))
 }
 
-/// The YAML text of a document's values, given as JSON text, in an envelope.
+/// Serializes a document's fields from JSON to YAML. Returns the YAML in a JSON envelope.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
@@ -292,7 +295,7 @@ pub fn write_document(kind: String, fields: String) -> String {
     envelope(text.map(|text| Value::String(text).to_string()))
 }
 
-/// Manifests of a document, or a document of manifests, in an envelope: see [`plain::cluster_api`].
+/// Converts a document to Cluster API manifests, or the reverse. Returns a JSON envelope. See [`plain::cluster_api`].
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
@@ -302,7 +305,7 @@ pub fn cluster_api(name: String, arguments: String) -> String {
     envelope(read::<Value>(&arguments).and_then(|given| plain::cluster_api(&name, given)))
 }
 
-/// What Rust prints of a value of this type, given as JSON text, in an envelope.
+/// Formats a JSON value of the named type for display, as Rust does. Returns the text in a JSON envelope.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,

@@ -1,8 +1,8 @@
-//! Node binding of palette-maas.
+//! The native module of the npm package `palette-maas`.
 //!
-//! Everything here is private to the npm package: the TypeScript facade in `ts/` is what users see. Arguments and
-//! results cross the border as JSON text, which V8 parses faster than a native module can build objects, and which
-//! keeps one definition of each model and of each options struct for all languages.
+//! This crate is private to the package; users see the TypeScript layer in `ts/`. Arguments and results are passed as
+//! JSON text. V8 parses JSON faster than a native module can build objects, and all languages share one definition of
+//! each model and options struct.
 
 mod any_call;
 mod call;

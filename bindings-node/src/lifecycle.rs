@@ -12,7 +12,7 @@ use serde::{Serialize, de::DeserializeOwned};
 
 use crate::call::{Answer, envelope};
 
-/// Calls one function of the engine. Returns the envelope of its answer.
+/// Calls an engine function by name, and returns its result in a JSON envelope.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,

@@ -1,11 +1,11 @@
-//! What objects are, and which key of one is meant: the facade's objects are plain and do not know it.
+//! Type and key information for API objects, which are plain objects in JavaScript.
 
 use napi_derive::napi;
 use sdk_transport::definition;
 
 use crate::call::{answer, envelope, read};
 
-/// The key by which a class of calls names its object, out of what was given for it, in an envelope.
+/// Extracts a handle's key from an argument, which is either the key or an object. Returns a JSON envelope.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
@@ -22,7 +22,7 @@ pub fn key_of(api: String, class: String, name: String, given: String) -> String
     envelope(key.and_then(|key| answer(&key)))
 }
 
-/// What each call of an API answers and what stands in the fields of that, as JSON text.
+/// Returns the response type of each API call and the types of its fields, as JSON text.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,

@@ -1,4 +1,4 @@
-//! What is set for a client and for a call. Times are milliseconds here and end in `Ms`.
+//! Client and per-call settings. In JavaScript, durations are in milliseconds and their names end in `Ms`.
 
 use std::time::Duration;
 
@@ -31,7 +31,7 @@ fn name(field: &Field) -> String {
     name
 }
 
-/// Reads the settings of a client; `others` are known to the caller.
+/// Parses the client settings. `others` lists additional option names that the caller handles.
 pub(crate) fn client(given: Map<String, Value>, others: &[&str]) -> Result<Settings, Error> {
     let mut settings = Settings::default();
     let fields = Settings::record().fields;
@@ -58,7 +58,7 @@ pub(crate) fn client(given: Map<String, Value>, others: &[&str]) -> Result<Setti
     Ok(settings)
 }
 
-/// A time as JavaScript gives it.
+/// A duration that JavaScript passes as milliseconds.
 struct Milliseconds(Duration);
 
 impl<'de> Deserialize<'de> for Milliseconds {
@@ -69,7 +69,7 @@ impl<'de> Deserialize<'de> for Milliseconds {
     }
 }
 
-/// What every call accepts beside its arguments.
+/// Options that every API call accepts.
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
 struct CallOptions {
@@ -79,7 +79,7 @@ struct CallOptions {
     timeout_ms: Option<Milliseconds>,
 }
 
-/// The longest time for one attempt of a call.
+/// Returns the per-attempt timeout from the call options.
 pub(crate) fn timeout(options: &str) -> Result<Option<Duration>, Error> {
     let options: Option<CallOptions> = read(options)?;
     Ok(options
@@ -87,7 +87,7 @@ pub(crate) fn timeout(options: &str) -> Result<Option<Duration>, Error> {
         .map(|Milliseconds(time)| time))
 }
 
-/// What a call accepts that waits.
+/// Options for a call that polls until a state is reached.
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
 struct WaitOptions {
@@ -100,7 +100,7 @@ struct WaitOptions {
     max_delay_ms: Option<Milliseconds>,
 }
 
-/// How long and how often to look, by the names that the call's definition has.
+/// Returns the wait timeout and polling delays, under the argument names that the call definition uses.
 pub(crate) fn wait(options: &str) -> Result<impl Iterator<Item = (String, Value)>, Error> {
     let options: WaitOptions = read::<Option<_>>(options)?.unwrap_or_default();
     let times = [
@@ -113,16 +113,17 @@ pub(crate) fn wait(options: &str) -> Result<impl Iterator<Item = (String, Value)
     }))
 }
 
-/// What of a name does not depend on how words are joined in it.
+/// Normalizes a name so that its snake_case and camelCase forms compare equal.
 fn letters(name: &str) -> String {
     name.replace('_', "").to_lowercase()
 }
 
-/// So many seconds, more than two hours, are rather milliseconds.
+/// A number of seconds above this threshold (over two hours) was probably meant as milliseconds.
 const UNLIKELY: f64 = 10_000.0;
 
-/// Puts the lengths of time among the options of a call into seconds, as the definition has them: `free_timeout_ms` counts milliseconds,
-/// `free_timeout` counts seconds, as in earlier releases.
+/// Converts the durations in a call's options to seconds, which the call definition uses.
+///
+/// `free_timeout_ms` is in milliseconds. `free_timeout` is in seconds, as in earlier releases.
 pub(crate) fn durations(
     definition: &Definition,
     given: &mut Map<String, Value>,

@@ -15,7 +15,8 @@ use crate::{
     settings,
 };
 
-/// How a testbed is started: `speed` in simulated seconds per second, the time in milliseconds since the epoch.
+/// Options for starting a testbed. `speed` is in simulated seconds per real second; the start time is in epoch
+/// milliseconds.
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
 struct StartOptions {
@@ -48,7 +49,7 @@ impl StartOptions {
     }
 }
 
-/// What a fault is described by; serde lets unknown names pass here.
+/// The valid field names of a fault. They are checked here because serde ignores unknown fields in this type.
 const FAULT: [&str; 16] = [
     "method",
     "path",
@@ -98,7 +99,7 @@ struct Slow {
     milliseconds: u64,
 }
 
-/// A running testbed; empty before it is started and after it is stopped.
+/// The native testbed. It is unusable before it is started and after it is stopped.
 #[napi]
 #[derive(Default)]
 pub struct NativeTestbed {
@@ -107,13 +108,13 @@ pub struct NativeTestbed {
 
 #[napi]
 impl NativeTestbed {
-    /// A testbed that is not started.
+    /// Creates a testbed that has not started.
     #[napi(constructor)]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Carries one operation out.
+    /// Runs a testbed operation by name, such as `start` or `fault.order`.
     #[napi(ts_return_type = "Promise<string>")]
     pub fn call<'env>(
         &self,
@@ -230,13 +231,13 @@ impl NativeTestbed {
         self.with_clock(|clock| clock.now().as_millisecond())
     }
 
-    /// Stops the simulated clock.
+    /// Pauses the simulated clock.
     #[napi]
     pub fn pause(&self) -> napi::Result<()> {
         self.with_clock(testbed::SimClock::pause)
     }
 
-    /// Lets the simulated clock go on.
+    /// Resumes the simulated clock after a pause.
     #[napi]
     pub fn resume(&self) -> napi::Result<()> {
         self.with_clock(testbed::SimClock::resume)
@@ -244,7 +245,7 @@ impl NativeTestbed {
 }
 
 impl NativeTestbed {
-    /// The clock for clients that shall wait in simulated time.
+    /// Returns the simulated clock in the form that clients use for waiting.
     pub(crate) fn client_clock(&self) -> Result<Clock, Error> {
         let running = self.running.try_lock().map_err(|_| stopped())?;
         let clock = running.as_ref().ok_or_else(stopped)?.clock();
@@ -271,7 +272,7 @@ fn stopped() -> Error {
         .with_hint("start it with `await testbed.start()`")
 }
 
-/// A test asked for something that the region does not have.
+/// Converts a simulator error, such as an unknown hostname, to an invalid input error.
 fn refused(error: testbed::maas::RegionError) -> Error {
     Error::invalid_input(error.message)
 }

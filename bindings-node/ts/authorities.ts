@@ -1,8 +1,8 @@
-/** Authorities that Node trusts beside the usual ones. */
+/** Extra CA certificates that Node trusts. */
 
 import { readFileSync } from 'node:fs';
 
-/** @internal The file that `NODE_EXTRA_CA_CERTS` names. Node ignores one that is of no use, and warns. */
+/** @internal Returns the path in `NODE_EXTRA_CA_CERTS`. Node ignores an unusable file and prints a warning. */
 export function extraAuthorities(): string | undefined {
   const file = process.env['NODE_EXTRA_CA_CERTS'];
   if (!file) return undefined;

@@ -1,9 +1,9 @@
-/** What can be awaited like a promise. */
+/** A base class for objects that you can `await`. */
 
-/** For the compiler and its linters it is a promise, so that they find a forgotten `await`. */
+/** Declares the class as a `Promise`, so that the compiler and linters detect a missing `await`. */
 export interface Awaitable<T> extends Promise<T> {}
 
-/** What can be awaited like a promise. */
+/** An object that you can `await` like a promise. */
 export abstract class Awaitable<T> {
   /** @internal */
   abstract _begin(): Promise<T>;
@@ -12,17 +12,17 @@ export abstract class Awaitable<T> {
     return this.constructor.name;
   }
 
-  /** Makes `await` work. */
+  /** Same as `Promise.then`. This method makes the object awaitable. */
   then<A = T, B = never>(fulfilled?: ((value: T) => A | PromiseLike<A>) | null, rejected?: ((reason: unknown) => B | PromiseLike<B>) | null): Promise<A | B> {
     return this._begin().then(fulfilled, rejected);
   }
 
-  /** As that of a promise. */
+  /** Same as `Promise.catch`. */
   catch<B = never>(rejected?: ((reason: unknown) => B | PromiseLike<B>) | null): Promise<T | B> {
     return this._begin().catch(rejected);
   }
 
-  /** As that of a promise. */
+  /** Same as `Promise.finally`. */
   finally(settled?: (() => void) | null): Promise<T> {
     return this._begin().finally(settled);
   }

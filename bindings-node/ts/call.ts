@@ -1,4 +1,4 @@
-/** How a call crosses the border to the native module, and how it is cancelled. */
+/** Sends calls to the native module and handles their cancellation. */
 
 import { setImmediate } from 'node:timers/promises';
 import { types } from 'node:util';
@@ -12,14 +12,19 @@ import { optionsOf, plain } from './plain-data.js';
 import type { ResponseLog, ResponseMeta } from './response.js';
 import type { WaitProgress } from './wait.js';
 
-/** What every call accepts beside its own arguments. */
+/** Options that every API call accepts. */
 export interface CallOptions {
   /**
-   * Ends the call: the promise rejects with the signal's reason. If the call may have changed something by then, it is an error of the same
-   * class, with the reason as its `cause`, whose `hint` says what this call may have left, and how to look.
+   * Cancels the call. The promise rejects with the signal's reason.
+   *
+   * If the call may already have changed something, it rejects with a new error of the same class instead. That error's
+   * `cause` is the reason, and its `hint` says what may have changed and how to check.
    */
   signal?: AbortSignal | undefined;
-  /** The longest time for one attempt, in milliseconds, instead of the client's; for a list, the longest silence. */
+  /**
+   * Timeout for each attempt, in milliseconds. Overrides the client's timeout. For a list, this is the maximum time
+   * without receiving data.
+   */
   timeoutMs?: number | undefined;
 }
 
@@ -27,25 +32,25 @@ type Envelope = { value: unknown } | { error: ErrorInfo };
 
 type Start = (arguments_: string, options: string, handle: CallHandle, listener: () => void) => Promise<string>;
 
-/** @internal What the facade wants of a call, and who hears what is told during it. */
+/** @internal Internal settings and listeners for one call. */
 export interface Hearing {
   log?: ResponseLog | undefined;
   onProgress?: ((progress: WaitProgress) => void) | undefined;
-  /** Hears the events of an operation. */
+  /** Receives the events of an operation. */
   onEvent?: (event: unknown) => void;
-  /** Hears what an operation asks its caller. */
+  /** Receives the hook requests of an operation. */
   onQuestion?: (question: unknown) => void;
   /** The name of the API in log records. */
   logger?: string;
-  /** Takes the elements of the list that the call answers. */
+  /** The array that receives the items of a list result. */
   elements?: unknown[];
-  /** Is given what the call answers, piece by piece if it is a list. */
+  /** Receives the result of the call. A list arrives in chunks. */
   onAnswer?: (answer: unknown) => void;
-  /** The token of the page to ask for. */
+  /** The token of the page to fetch. */
   page?: string | undefined;
-  /** Ends the call when nobody wants its answer any longer. */
+  /** Cancels the call when its result is no longer needed. */
   stop?: AbortSignal;
-  /** Whether the call waits. */
+  /** Whether the call polls until a state is reached. */
   waits?: boolean;
 }
 
@@ -56,7 +61,7 @@ export function open(envelope: string): unknown {
   return opened.value;
 }
 
-/** Calls under way: a process that ends names what they may leave behind. */
+/** Calls in progress. If the process exits, the resources that they may leave behind are printed. */
 const underWay = new Set<CallHandle>();
 
 process.on('exit', () => {
@@ -143,7 +148,7 @@ function isCancelled(envelope: string): boolean {
   return envelope.startsWith('{"error"') && (JSON.parse(envelope) as { error: ErrorInfo }).error.kind === 'CANCELLED';
 }
 
-/** @internal JSON text of what the caller gave; for calls that take objects in the place of keys, these say what they are. */
+/** @internal Serializes the caller's arguments to JSON. With `takesObjects`, API objects are tagged with their type. */
 export function stringify(value: object | string | null | undefined, takesObjects = false): string {
   return JSON.stringify(plain(value ?? null, takesObjects ? marked : undefined));
 }

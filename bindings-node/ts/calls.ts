@@ -1,4 +1,4 @@
-/** What the generated classes of calls stand on. */
+/** Base class and helpers for the generated API classes. */
 
 import { call, type CallOptions, type Hearing, open, stringify } from './call.js';
 import type { Connection } from './client.js';
@@ -15,17 +15,17 @@ export type { Endless, List, Pages } from './list.js';
 export type { Secret } from './secret.js';
 export type { WaitOptions } from './wait.js';
 
-/** One, or a list of them. */
+/** A single value or an array of values. */
 export type Many<T> = T | readonly T[];
 
 type Options = object | null | undefined;
 
-/** A class of calls. */
+/** Base class for a group of API methods. */
 export abstract class Calls {
   readonly #connection: Connection;
   readonly #keys: object;
 
-  /** @internal `keys` name the one object that the calls are about. */
+  /** @internal `keys` identifies the object that a handle's methods act on. */
   constructor(connection: Connection, keys: object = {}) {
     this.#connection = Object.keys(keys).length > 0 ? connection.forHandle() : connection;
     this.#keys = keys;
@@ -89,14 +89,17 @@ export abstract class Calls {
   }
 }
 
-/** What every call takes, also where it stands among the call's own options: `powerOff({ signal })`. */
+/** Separates `signal` and `timeoutMs` from a method's own options, as in `powerOff({ signal })`. */
 function apart<T extends Options>(options: T, settings?: CallOptions | null): [T, CallOptions | null | undefined] {
   if (typeof options !== 'object' || options === null || !('signal' in options || 'timeoutMs' in options)) return [options, settings];
   const { signal, timeoutMs, ...own } = options as CallOptions & T;
   return [own as unknown as T, { signal, timeoutMs, ...settings }];
 }
 
-/** @internal The arguments that a call must have, also where they came in one object with its options: `subnets.create({ cidr, vlan })`. */
+/**
+ * @internal Extracts the required arguments, including when they are passed in one object: `subnets.create({ cidr, vlan
+ * })`.
+ */
 export function named(given: object): object {
   const [lone, ...others] = Object.values(given) as unknown[];
   const names = Object.keys(given);
@@ -104,7 +107,10 @@ export function named(given: object): object {
   return isWhole ? Object.fromEntries(Object.entries(lone).filter(([name, value]) => value !== undefined || names.includes(name))) : given;
 }
 
-/** @internal A filter. Without this, `{ owner: process.env.OWNER }` would mean everybody's where `OWNER` is not set. */
+/**
+ * @internal Rejects `undefined` in a filter. Otherwise, `{ owner: process.env.OWNER }` would match every owner if
+ * `OWNER` is unset.
+ */
 export function definite<T extends Options>(filter: T): T {
   const [own, settings] = apart(filter);
   const conditions = plain(own) as T;
@@ -124,7 +130,7 @@ function check(conditions: unknown, within: string): void {
   }
 }
 
-/** @internal The same for filters that stand under these names among other options. */
+/** @internal Like `definite`, for the filters that are nested in the options under these names. */
 export function definiteWithin<T extends Options>(options: T, ...names: string[]): T {
   const [own, settings] = apart(options);
   const given = plain(own) as T;
@@ -132,7 +138,9 @@ export function definiteWithin<T extends Options>(options: T, ...names: string[]
   return settings ? { ...given, ...settings } : given;
 }
 
-/** @internal The key by which a class of calls names its object, out of what was given for it: the key itself, or such an object. */
+/**
+ * @internal Extracts a handle's key from an argument, which is either the key itself or the object that has the key.
+ */
 export function key(client: Calls, definition: string, name: string, given: unknown): unknown {
   if (given === undefined || given === null || given === '') throw invalidInput(`\`${name}\` is ${given === '' ? 'empty' : String(given)}`);
   if (typeof given !== 'object') return plain(given);

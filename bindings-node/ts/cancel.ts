@@ -1,17 +1,19 @@
-/** How a signal ends calls. */
+/** Cancels calls when an `AbortSignal` is aborted. */
 
 import { types } from 'node:util';
 
 import { type ErrorInfo, toError } from './error.js';
 
-/** The calls that wait for a signal. All share one listener: Node warns of a leak where there are more than ten. */
+/**
+ * The calls to cancel for each signal. They share one listener, because Node warns about a leak above ten listeners.
+ */
 const waiting = new WeakMap<AbortSignal, Set<() => void>>();
 
 function cancelAll(this: AbortSignal): void {
   for (const cancel of waiting.get(this) ?? []) cancel();
 }
 
-/** @internal Cancels a call when the signal is aborted; what is returned ends that. */
+/** @internal Calls `cancel` when the signal is aborted. Returns a function that unsubscribes. */
 export function cancelOn(signal: AbortSignal | null | undefined, cancel: () => void): () => void {
   if (!signal) return () => {};
   const calls = waiting.get(signal) ?? new Set();
@@ -25,8 +27,10 @@ export function cancelOn(signal: AbortSignal | null | undefined, cancel: () => v
 }
 
 /**
- * @internal What a call rejects with that something of the caller's has ended. The reason belongs to the caller, and to whatever else it ends:
- * a call that leaves something rejects with an error of the same class, which says so in `hint` and has the reason as its `cause`.
+ * @internal Returns the error for a call that the caller cancelled.
+ *
+ * The abort reason may be shared with other calls, so it is never modified. If the call left resources behind, this
+ * returns a new error of the same class, with a `hint` and with the reason as its `cause`.
  */
 export function ended(reason: unknown, left: string | null): unknown {
   if (left === null) return reason;

@@ -1,4 +1,4 @@
-/** How a client is made, and what those of all servers share. */
+/** Client construction, and the base class of the MAAS and Palette clients. */
 
 import { extraAuthorities } from './authorities.js';
 import { open, stringify } from './call.js';
@@ -13,28 +13,29 @@ import { simulatedServers } from './simulations.js';
 import { clockOfEnvironment, SimulatedClock } from './testbed.js';
 
 /**
- * How a client is configured. Without `url` and `apiKey` both are read from the environment. Options that are `undefined`, because a
- * variable is not set, are refused where they decide which server is reached.
+ * Options for creating a client. If you omit `url` and `apiKey`, both are read from the environment.
+ *
+ * Options that select the server must not be explicitly `undefined`, which usually indicates an unset variable.
  */
 export interface ClientOptions extends Settings {
   /** The server's URL. */
   url?: string;
   /** The API key. It is never printed. */
   apiKey?: string | Secret;
-  /** The clock of waiters: a testbed's, so that they wait in simulated time. */
+  /** The clock used for polling and waiting. Pass a testbed's clock to wait in simulated time. */
   clock?: SimulatedClock | undefined;
 }
 
 interface Opened {
   native: NativeClient;
-  /** The base of the API. */
+  /** The base URL of the API. */
   url: string;
 }
 
-/** @internal The native client behind one or several of ours. */
+/** @internal The native client that one or more TypeScript clients share. */
 class Source {
   readonly #open: () => Opened;
-  /** Whether the environment says which server is meant. */
+  /** Whether the server's URL comes from the environment. */
   readonly #follows: boolean;
   #opened: Opened | undefined;
   #testbed: object | undefined;
@@ -44,7 +45,10 @@ class Source {
     this.#follows = follows;
   }
 
-  /** A client that a module made when it was loaded reaches the testbed that a test starts later, and never the real servers again. */
+  /**
+   * Returns the native client. A client created at module load switches to a testbed that starts later, and never
+   * switches back to the real servers.
+   */
   get opened(): Opened {
     const testbed = this.#follows ? simulatedServers() : undefined;
     if (!this.#opened || (testbed && testbed !== this.#testbed)) {
@@ -54,12 +58,12 @@ class Source {
     return this.#opened;
   }
 
-  /** The same server, in another scope. */
+  /** Returns a source for the same server with a different scope. */
   scoped(project?: string): Source {
     return new Source(() => ({ ...this.opened, native: this.opened.native.scoped(project) }), this.#follows);
   }
 
-  /** The same server for the calls of one handle, which looks its name up once. */
+  /** Returns a copy of the client for one handle, which resolves the handle's name only once. */
   forHandle(): Source {
     return new Source(() => ({ ...this.opened, native: this.opened.native.forHandle() }), this.#follows);
   }
@@ -69,7 +73,7 @@ class Source {
   }
 }
 
-/** @internal The way to one server. */
+/** @internal A connection to one MAAS or Palette server. */
 export class Connection {
   constructor(
     readonly source: Source,
@@ -90,7 +94,7 @@ export class Connection {
   }
 }
 
-/** @internal Reads `()`, `(options)` and `(url, apiKey, options)`. */
+/** @internal Creates a connection from the constructor arguments: `()`, `(options)` or `(url, apiKey, options)`. */
 export function connect(api: Connection['api'], ...all: unknown[]): Connection {
   const [first, apiKey, more] = all;
   if (first instanceof Connection) return first;
@@ -122,29 +126,33 @@ export function connect(api: Connection['api'], ...all: unknown[]): Connection {
   return new Connection(source, api);
 }
 
-/** Whether a test may still start the servers that the environment does not name: modules are loaded before that. */
+/**
+ * Whether to defer an error about missing variables, because a test may start a testbed after its modules are loaded.
+ */
 function mayBeSetLater(error: unknown): boolean {
   const isTest = ['NODE_TEST_CONTEXT', 'VITEST', 'JEST_WORKER_ID'].some((name) => name in process.env);
   return isTest && error instanceof PaletteMaasError && / (is|are) not set/.test(error.message);
 }
 
-/** What the clients of all servers can do. */
+/** Base class of the MAAS and Palette clients. */
 export abstract class AnyClient extends Calls implements Disposable {
   readonly #groups = new Map<unknown, Calls>();
 
-  /** @internal The calls of this class; always the same object, so that what a test puts in the place of a call is what the program calls. */
+  /**
+   * @internal Returns the cached instance of a method group, so that a test's mock is visible to the code under test.
+   */
   _group<T extends Calls>(calls: new (connection: Connection) => T): T {
     const group = this.#groups.get(calls) ?? new calls(this._connection);
     this.#groups.set(calls, group);
     return group as T;
   }
 
-  /** The base of the API, e.g. `http://10.11.12.13:5240/MAAS/api/2.0/`. */
+  /** The base URL of the API, such as `http://10.11.12.13:5240/MAAS/api/2.0/`. */
   get baseUrl(): string {
     return this._connection.url;
   }
 
-  /** Lets go of the connections; later calls are refused, also those of clients that were made of this one. */
+  /** Closes the client's connections. Later calls fail, including calls on clients derived from this client. */
   close(): void {
     this._connection.source.close();
   }
@@ -153,13 +161,13 @@ export abstract class AnyClient extends Calls implements Disposable {
     this.close();
   }
 
-  /** The same client, which also tells the heads of all answers to `log`. */
+  /** Returns a client that records the status and headers of each response in `log`. */
   withResponseLog(log: ResponseLog): this {
     const { source, api } = this._connection;
     return this._with(new Connection(source, api, log));
   }
 
-  /** @internal The same client on another connection. */
+  /** @internal Creates a client of the same class with another connection. */
   _with(connection: Connection): this {
     return new (this.constructor as new (connection: Connection) => this)(connection);
   }

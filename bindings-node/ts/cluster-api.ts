@@ -1,4 +1,4 @@
-/** Clusters through Cluster API and its provider for MAAS, without Palette: documents as manifests, and back. */
+/** Converts cluster documents to and from Cluster API manifests for the MAAS provider. Does not need Palette. */
 
 import './external.js';
 
@@ -14,28 +14,31 @@ import { inWordsToo } from './words.js';
 
 export type { Manifests, Preflight, Problem } from './lifecycle-types.js';
 
-/** How manifests are written. */
+/** Options for generating manifests. */
 export interface ManifestsOptions {
-  /** The namespace of all objects, which has to exist. By default it is the one into which they are applied. */
+  /** The namespace for all objects, which must exist. Default: the namespace that you apply them to. */
   namespace?: string;
   /**
-   * The text of the manifests that are in use, in YAML or JSON. What means the same there stays as it is, so that no machine is replaced for another
-   * comment of an SSH key or another order of a list.
+   * The manifests that are currently applied, as YAML or JSON text.
+   *
+   * Equivalent values are kept as they are, so that a changed SSH key comment or a reordered list does not replace
+   * machines.
    */
   earlier?: string | undefined;
 }
 
 /**
- * Writes a cluster as manifests for `kubectl apply -f`, Argo or Flux. Asks no server.
+ * Generates Cluster API manifests for `kubectl apply -f`, Argo CD or Flux. Sends no requests.
  *
- * Addons that the document names as files are read; they lie beside it. What Cluster API cannot carry out is in `warnings`.
+ * Add-on files are read relative to the document. The result's `warnings` lists the settings that Cluster API does not
+ * support.
  *
  * ```ts
  * const { yaml, warnings } = clusterApi.manifests(await ClusterDocument.read('cluster.yaml'));
  * ```
  *
- * @throws {@link InvalidInputError} where the cluster would get other machines than those described, or never start; `details.problems` has
- * every reason.
+ * @throws {@link InvalidInputError} if the cluster would never start, or would get machines that do not match the
+ * document. `details.problems` lists every reason.
  */
 export function manifests(document: ClusterFields, options: ManifestsOptions = {}): Manifests {
   const given = optionsOf(options);
@@ -45,8 +48,10 @@ export function manifests(document: ClusterFields, options: ManifestsOptions = {
 }
 
 /**
- * Reads the manifests of a cluster, in YAML or JSON, into a document. Its `warnings` name what the manifests say and a document has no
- * place for. Mistakes are said to be in `file`.
+ * Converts a cluster's Cluster API manifests, in YAML or JSON, to a document.
+ *
+ * The document's `warnings` lists the settings that a document cannot express. `file` is the file name to show in error
+ * messages.
  */
 export function document(manifests: string, file = 'manifests'): ClusterDocument {
   if (typeof manifests !== 'string') throw invalidInput(`expected the text of manifests, not ${typeof manifests}`);
@@ -55,9 +60,14 @@ export function document(manifests: string, file = 'manifests'): ClusterDocument
 }
 
 /**
- * Asks MAAS whether it has what the manifests of a cluster need, and changes nothing: the image, with the wanted Kubernetes version by its name;
- * enough free machines that the provider would take; zones, resource pools and the domain; and an administrator's key. Give it the key that the
- * provider uses.
+ * Checks that MAAS has everything that the cluster's manifests need. Changes nothing.
+ *
+ * Pass a client with the API key that the provider uses. The checks are:
+ *
+ * - The image exists, and its name matches the Kubernetes version.
+ * - Enough free machines match the provider's allocation constraints.
+ * - The zones, resource pools and domain exist.
+ * - The API key belongs to an admin.
  */
 export async function check(document: ClusterFields, maas: MaasClient, options?: OperationOptions): Promise<Preflight> {
   if (!(maas instanceof MaasClient)) throw invalidInput('`maas`: expected a client of MAAS');

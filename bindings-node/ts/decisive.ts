@@ -1,10 +1,11 @@
-/** Options that decide which servers are reached. */
+/** Validation of the options that select a server. */
 
 import { invalidInput } from './error.js';
 
 /**
- * @internal Refuses such options where they are given without a value: they come from a variable that is not set, and without them
- * something else would decide, such as the environment of another region.
+ * @internal Rejects the named options if they are passed without a value.
+ *
+ * That usually indicates an unset variable, and the fallback could select a different region.
  */
 export function decided(options: object, ...names: string[]): void {
   for (const name of names) {

@@ -1,4 +1,4 @@
-/** Clusters on bare metal: checked, created, rolled and deleted. */
+/** Checks, creates, updates and deletes Kubernetes clusters on MAAS machines. */
 
 import './external.js';
 
@@ -27,19 +27,19 @@ export type {
   Agreement, AppliedCluster, ClusterChange, ClusterPreview, Comparison, CreatedCluster, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, Look, Plan,
   Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
-/** What documents are made of. */
+/** The types of the fields in a document. */
 export type {
   BackupPolicy, CloudAccount, ClusterProfile, ControlPlaneDocument, Features, ImageRegistry, MaasAccess, MachineRequirements, NetworkDocument, NodeSeen, OsPatching, PackOverride,
   PaletteAccess, Proxy, Scan, ScanPolicy, SecretSource, Strategy, Taint, WorkerPoolDocument,
 } from './lifecycle-types.js';
 export type { ClusterRepairOptions, ClusterServiceOptions, RepairOptions, ServiceOptions } from './service.js';
 
-/** The text that a document was read from, by which mistakes are placed, also after a change. */
+/** The source text of each parsed document. Errors use it to report line numbers, even after the document is edited. */
 const sources = new WeakMap<object, { text: string; file: string }>();
 
-/** The parts that documents have in common, whatever they describe. */
+/** Base class of the cluster, gateway and machine pool documents. */
 export abstract class Written<Fields extends object> {
-  /** What should be known about the document as it was read. */
+  /** Warnings that were found when the document was parsed. */
   declare readonly warnings: readonly Problem[];
 
   protected constructor(fields: Fields, warnings: readonly Problem[] = []) {
@@ -53,7 +53,7 @@ export abstract class Written<Fields extends object> {
   }
 }
 
-/** @internal Reads the text of a document, whose places are kept for what is wrong later. */
+/** @internal Parses a document, and keeps its source text so that later errors can report line numbers. */
 export function parsed<Document extends object>(
   kind: string, text: string, file: string, make: (fields: never, warnings: Problem[]) => Document,
 ): Document {
@@ -66,7 +66,7 @@ export function parsed<Document extends object>(
 
 const MAX_FILE_BYTES = 32 * 1024 * 1024;
 
-/** @internal The text of a file, in the encodings in which editors save documents. */
+/** @internal Reads a document file, detecting the text encodings that editors commonly use. */
 export async function textOf(path: string | URL): Promise<string> {
   // `end` is inclusive. One byte more than the limit lets the native code report an oversized file.
   const content = await buffer(createReadStream(path, { end: MAX_FILE_BYTES }));
@@ -80,20 +80,31 @@ export function copied<Document extends object>(document: Document, copy: Docume
   return copy;
 }
 
-/** A cluster as a user describes it; `examples/cluster.yaml` in the repository explains every field. */
+/** The fields of a cluster document. See `examples/cluster.yaml` for a commented example. */
 export interface ClusterDocument extends ClusterFields {
-  /** Version of this shape: 1. */
+  /** The version of the document format. Must be 1. */
   schema_version: number;
   /** The worker pools. */
   workers: WorkerPoolDocument[];
 }
 
 /**
- * A cluster as a user describes it. Its fields can be changed, and what is wrong afterwards still has its line. An object
- * with the same fields will do as well wherever one is wanted.
+ * The desired state of a Kubernetes cluster, usually read from `cluster.yaml`.
+ *
+ * The document sets the control plane, the worker pools and the MAAS machines that they need. Pass it to a {@link
+ * Driver} to check, preview or apply it. You can edit its fields in code; errors still refer to the lines of the
+ * original file. Methods that take a document also accept a plain object with the same fields.
+ *
+ * ```ts
+ * import { ClusterDocument } from 'palette-maas/driver';
+ *
+ * const document = await ClusterDocument.read('cluster.yaml');
+ * for (const pool of document.workers) pool.size += 1;
+ * console.log(document.toYaml());
+ * ```
  */
 export class ClusterDocument extends Written<ClusterFields> {
-  /** A document that is written in code. {@link Driver.check} says what is wrong with it. */
+  /** Creates a document from its fields, without validating them. Use {@link Driver.check} to validate it. */
   constructor(fields: ClusterFields);
   /** @internal */
   constructor(fields: ClusterFields, warnings: readonly Problem[]);
@@ -102,52 +113,67 @@ export class ClusterDocument extends Written<ClusterFields> {
   }
 
   /**
-   * Reads a YAML or JSON file.
+   * Reads the document from a YAML or JSON file.
    *
-   * @throws {@link InvalidInputError} that names every mistake with its line; `details.problems` has them one by one.
+   * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
+   * and `details.problems` lists them individually.
    */
   static async read(path: string | URL): Promise<ClusterDocument> {
     return ClusterDocument.parse(await textOf(path), String(path));
   }
 
-  /** Reads YAML or JSON text. `file` stands before the lines of its mistakes. */
+  /** Parses the document from YAML or JSON text. `file` is the file name to show in error messages. */
   static parse(text: string, file = 'document'): ClusterDocument {
     return parsed('ClusterDocument', text, file, (fields: ClusterFields, warnings) => new ClusterDocument(fields, warnings));
   }
 
-  /** The document as YAML text. Comments of a text that it was read from are not kept. */
+  /** Serializes the document to YAML. Comments in the original file are not preserved. */
   toYaml(): string {
     return this.yaml('ClusterDocument');
   }
 
-  /** @internal The document of a cluster that was described. */
+  /** @internal Creates a document from fields that the native module returned. */
   static _of(fields: ClusterFields, warnings: readonly Problem[] = []): ClusterDocument {
     return new ClusterDocument(fields, warnings);
   }
 
-  /** A copy that can be changed without changing this one. */
+  /** Returns a deep copy of the document. */
   copy(): ClusterDocument {
     return copied(this, new ClusterDocument(structuredClone({ ...this }), this.warnings));
   }
 
-  /** The path of the document's JSON Schema, for editors: `# yaml-language-server: $schema=…`. */
+  /**
+   * Returns the path of the document's JSON Schema.
+   *
+   * Use it to get validation in your editor: `# yaml-language-server: $schema=PATH`.
+   */
   static schemaPath(): string {
     return join(__dirname, '..', 'schemas', 'cluster-document.json');
   }
 }
 
-/** A private cloud gateway as a user describes it; `examples/gateway.yaml` in the repository explains every field. */
+/** The fields of a gateway document. See `examples/gateway.yaml` for a commented example. */
 export interface GatewayDocument extends GatewayFields {
-  /** Version of this shape: 1. */
+  /** The version of the document format. Must be 1. */
   schema_version: number;
 }
 
 /**
- * A private cloud gateway as a user describes it. It holds no secret, only the places where secrets are read from.
- * {@link Driver.guideGateway} writes one by questions.
+ * The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
+ *
+ * The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
+ * {@link Driver.check} or {@link Driver.installGateway}. {@link Driver.guideGateway} builds a document interactively.
+ *
+ * ```ts
+ * import { Driver, GatewayDocument } from 'palette-maas/driver';
+ *
+ * const gateway = await GatewayDocument.read('gateway.yaml');
+ * console.log(gateway.name, gateway.size);
+ * console.log(await new Driver().check(gateway));
+ * ```
  */
 export class GatewayDocument extends Written<GatewayFields> {
-  /** A document that is written in code. {@link Driver.check} says what is wrong with it. */
+  /** Creates a document from its fields, without validating them. Use {@link Driver.check} to validate it. */
   constructor(fields: GatewayFields);
   /** @internal */
   constructor(fields: GatewayFields, warnings: readonly Problem[]);
@@ -156,41 +182,46 @@ export class GatewayDocument extends Written<GatewayFields> {
   }
 
   /**
-   * Reads a YAML or JSON file.
+   * Reads the document from a YAML or JSON file.
    *
-   * @throws {@link InvalidInputError} that names every mistake with its line; `details.problems` has them one by one.
+   * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
+   * and `details.problems` lists them individually.
    */
   static async read(path: string | URL): Promise<GatewayDocument> {
     return GatewayDocument.parse(await textOf(path), String(path));
   }
 
-  /** Reads YAML or JSON text. `file` stands before the lines of its mistakes. */
+  /** Parses the document from YAML or JSON text. `file` is the file name to show in error messages. */
   static parse(text: string, file = 'document'): GatewayDocument {
     return parsed('GatewayDocument', text, file, (fields: GatewayFields, warnings) => new GatewayDocument(fields, warnings));
   }
 
-  /** The document as YAML text. Comments of a text that it was read from are not kept. */
+  /** Serializes the document to YAML. Comments in the original file are not preserved. */
   toYaml(): string {
     return this.yaml('GatewayDocument');
   }
 
-  /** A copy that can be changed without changing this one. */
+  /** Returns a deep copy of the document. */
   copy(): GatewayDocument {
     return copied(this, new GatewayDocument(structuredClone({ ...this }), this.warnings));
   }
 
-  /** The path of the document's JSON Schema, for editors: `# yaml-language-server: $schema=…`. */
+  /**
+   * Returns the path of the document's JSON Schema.
+   *
+   * Use it to get validation in your editor: `# yaml-language-server: $schema=PATH`.
+   */
   static schemaPath(): string {
     return join(__dirname, '..', 'schemas', 'gateway-document.json');
   }
 
-  /** @internal The document that answers have led to. */
+  /** @internal Creates a document from the result of the interactive prompts. */
   static _of(fields: GatewayFields): GatewayDocument {
     return new GatewayDocument(fields, []);
   }
 }
 
-/** What `ask` returns to go back to the question before. */
+/** Return this value from the `ask` callback of {@link Driver.guideGateway} to go back to the previous prompt. */
 export const BACK: unique symbol = Symbol('back');
 
 /** @internal */
@@ -204,7 +235,7 @@ export function written(document: object): object {
   return { fields, ...sources.get(document) };
 }
 
-/** Refuses what a document does not say: `{ workers: undefined }` would take the pools away. */
+/** Rejects `undefined` values in a document. Otherwise, `{ workers: undefined }` would remove all worker pools. */
 function said(value: unknown, path: string): void {
   if (value === undefined) {
     throw invalidInput(`${path} is undefined in the document`, 'give it the value that is wanted, or null for none');
@@ -219,25 +250,28 @@ export function nameOf(cluster: string | { name: string }): string {
   return name;
 }
 
-/** How a question or an operation ends before its time. */
+/** Options for cancelling a driver call or operation. */
 export type OperationOptions = Pick<CallOptions, 'signal'>;
 
-/** What an operation may do, how long it may take, and how it ends before its time. */
+/** Options for an operation: its approved plan, timeout and cancellation signal. */
 export interface OperationLimits extends OperationOptions {
-  /** The longest that it may take, in milliseconds of the MAAS client's clock, instead of what the driver's options say. */
+  /** Maximum duration of this operation, in milliseconds on the MAAS client's clock. Overrides the driver's timeout. */
   timeoutMs?: number | undefined;
   /**
-   * What somebody has agreed to: a preview of the same call or its `agreement`, also as `JSON.parse` reads them. What would need more ends with the code
-   * `PLAN_CHANGED`: no other machine is taken, given back or switched off.
+   * The approved plan: a preview of the same call or its `agreement`, either as an object or as parsed from JSON.
+   *
+   * If the operation would allocate, release or power off a machine beyond this plan, it fails with `PLAN_CHANGED`.
    */
   agreed?: Agreement | { agreement?: Agreement | null };
 }
 
-/** The same for what may cost machines that are in use. */
+/** Options for an operation that can release or redeploy in-use machines. */
 export interface ApplyLimits extends OperationLimits {
   /**
-   * How many machines in use may be lost, such as 2 or `'20%'` of them. If it would be more, the call ends with the code `TOO_MANY_LOST` before it changes
-   * anything. It comes before `max_lost` of the document.
+   * Maximum number of in-use machines to release or redeploy, such as 2 or `'20%'`.
+   *
+   * If the plan exceeds it, the call fails with `TOO_MANY_LOST` before it changes anything. Overrides `max_lost` in the
+   * document.
    */
   maxLost?: number | string;
 }
@@ -248,7 +282,10 @@ export const LIMITS = ['signal', 'timeoutMs', 'agreed'];
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
 
-/** The same as the engine reads it. What is given without a value is refused there: it would mean no limit. */
+/**
+ * Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it cannot
+ * disable the limit.
+ */
 function limitsOf(limits: ApplyLimits): object {
   const { timeoutMs, agreed = null, maxLost = null } = limits;
   return { timeoutMs, ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
@@ -264,7 +301,7 @@ export function checked(options: OperationLimits | null | undefined, known = ['s
   return signal ? { signal } : {};
 }
 
-/** What is wanted of an operation whose own options stand beside its limits. */
+/** Builds an operation's request, separating the limits from the operation's own options. */
 function withLimits(document: object, own: object, options?: OperationOptions): Wanted {
   if ('plan' in optionsOf(own)) throw invalidInput('`plan` is no option here', 'a preview that somebody has agreed to is given as `agreed`');
   const limits: Record<string, unknown> = {};
@@ -273,12 +310,12 @@ function withLimits(document: object, own: object, options?: OperationOptions): 
   return { given: [written(document), others], options: limits, known: APPLY_LIMITS };
 }
 
-/** An operation was stopped before its end, by its signal or by {@link Operation.stop}. `cause` is the signal's reason. */
+/** Thrown when an operation is stopped by its signal or by {@link Operation.stop}. `cause` is the signal's reason. */
 export class OperationStopped extends Error {
   override readonly name = 'AbortError';
-  /** As Node's own. */
+  /** The same code as Node's built-in `AbortError`. */
   readonly code = 'ABORT_ERR';
-  /** What exists because of it, or may exist because the answer to a call is not known. */
+  /** The resources that the operation created, or may have created if the outcome of a request is unknown. */
   readonly created: Resource[];
 
   /** @internal */
@@ -288,14 +325,14 @@ export class OperationStopped extends Error {
   }
 }
 
-/** @internal What a program does for an operation between its events, by the names that the native side knows. */
+/** @internal The user's hooks for an operation, keyed by their names in the native module. */
 export type Hooks = Record<string, (machine: NodeSeen) => unknown>;
 
-/** What is wanted of an operation. */
+/** The arguments, options and hooks for starting an operation. */
 interface Wanted {
   given: unknown;
   options?: ApplyLimits | null | undefined;
-  /** The names that may stand in `options`. */
+  /** The valid keys of `options`. */
   known?: string[];
   hooks?: Hooks;
 }
@@ -306,10 +343,10 @@ interface Question {
   machine: NodeSeen;
 }
 
-/** Operations that may leave something: a process that ends names it. */
+/** Running operations. If the process exits, their leftover resources are printed. */
 const underWay = new Set<Operation<unknown>>();
 
-/** Operations that have failed while nobody listened. Whoever comes later is still told. */
+/** Operations that failed before any code awaited them. A later `await` still receives the error. */
 const unheard = new Set<Operation<unknown>>();
 
 process.on('exit', () => {
@@ -318,11 +355,22 @@ process.on('exit', () => {
 });
 
 /**
- * An operation under way. Go through its events with `for await`, or `await` its result, or both.
+ * A long-running driver operation, such as `apply()` or `delete()`.
  *
- * It begins at once, as promises do. Leaving the loop, its signal and {@link Operation.stop} end it where it is; nothing is
- * removed, and what it leaves is named. What exists after a failure is in the error's `details.created`. To take it up again,
- * make the same call once more; after `create`, call `update`.
+ * Iterate over it with `for await` to receive progress events, `await` it to get the result, or do both. Like a
+ * promise, it starts immediately.
+ *
+ * Leaving the loop, aborting the signal or calling {@link Operation.stop} stops the operation. Nothing is rolled back,
+ * and the error or a warning lists the resources left behind. After a failure, they are in the error's
+ * `details.created`. To resume, repeat the call; to resume `create()`, call `update()`.
+ *
+ * ```ts
+ * import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
+ *
+ * const operation = new PoolDriver().apply(await PoolsDocument.read('pools.yaml'));
+ * for await (const event of operation) console.log(event);
+ * console.log(await operation);
+ * ```
  */
 export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<Event> {
   readonly #native = new NativeOperation();
@@ -347,21 +395,27 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     });
   }
 
-  /** Somebody is told what becomes of it. */
+  /** Marks the result as handled by the caller, and returns it. */
   #heard(): Promise<T> {
     this.#isHeard = true;
     unheard.delete(this as Operation<unknown>);
     return this.#result;
   }
 
-  /** What exists by now because of this operation, or may exist because the answer to a call is not known. */
+  /**
+   * The resources that this operation has created so far.
+   *
+   * Includes resources that may exist because the outcome of a request is unknown.
+   */
   get created(): Resource[] {
     return this.#left().created;
   }
 
   /**
-   * The events alone, for whatever would wait for a promise instead: RxJS, NestJS and React. Each event is given once, here or by the
-   * operation itself; leaving them stops the operation, as leaving its own loop does.
+   * Returns the progress events as a plain async iterator.
+   *
+   * Use it with RxJS, NestJS or React, which would otherwise treat the operation as a promise. Each event is delivered
+   * once, either here or by the operation's own iterator. Ending the iteration early stops the operation.
    *
    * ```ts
    * from(driver.apply(document).events()).subscribe(console.log);
@@ -376,13 +430,13 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     return events;
   }
 
-  /** Stops it where it is; nothing is removed. Whoever still waits for it gets an {@link OperationStopped}. */
+  /** Stops the operation without rolling anything back. Code that awaits it gets an {@link OperationStopped} error. */
   stop(): void {
     void this.#heard();
     this.#stopper.abort();
   }
 
-  /** What happens next. At the end it throws why the operation failed, if it did. */
+  /** Returns the next progress event. If the operation failed, throws its error after the last event. */
   async next(): Promise<IteratorResult<Event, undefined>> {
     const result = this.#heard();
     while (this.#events.length === 0) {
@@ -395,7 +449,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     return { done: false, value: this.#events.shift() as Event };
   }
 
-  /** The loop over the events is left before their end. */
+  /** Stops the operation. JavaScript calls this when you leave a `for await` loop early. */
   async return(): Promise<IteratorResult<Event, undefined>> {
     if (!this.#ended) {
       this.stop();
@@ -418,7 +472,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     return this.#heard();
   }
 
-  /** @internal What is said when the process ends under it. */
+  /** @internal Prints the leftover resources if the process exits while the operation is running. */
   _lastWords(): void {
     const { words } = this.#left();
     if (words !== '') console.error(`(palette-maas) ${this.#naming(words)}`);
@@ -455,7 +509,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     }
   }
 
-  /** Calls a hook; the operation goes on meanwhile. */
+  /** Calls a hook and reports its result. The operation continues while the hook runs. */
   async #answer({ id, hook, machine }: Question): Promise<void> {
     try {
       const outcome = await this.#hooks[hook]?.(machine);
@@ -483,83 +537,117 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   }
 }
 
-/** How a driver is configured, beside its clients. */
+/** Options for creating a {@link Driver}. */
 export interface DriverOptions {
-  /** The key with which Palette's gateway reaches MAAS. Needed only where the cloud account has to be created; Palette keeps it. */
+  /**
+   * The MAAS API key for the Palette gateway to use. Required only if the driver has to create the cloud account.
+   * Palette stores this key.
+   */
   maasApiKey?: string | Secret;
-  /** MAAS's address as the gateway sees it. Default the client's. */
+  /** The URL at which the Palette gateway reaches MAAS. Default: the MAAS client's URL. */
   maasEndpoint?: string;
-  /** The time between two looks at a running operation, in milliseconds of the MAAS client's clock. Default 20 000. */
+  /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000. */
   intervalMs?: number | undefined;
-  /** The longest that an operation may take. Default 24 hours, or twice as long as planned if that is more. */
+  /**
+   * Maximum duration of an operation, in milliseconds. Default: 24 hours, or twice the planned duration if that is
+   * longer.
+   */
   timeoutMs?: number | undefined;
 }
 
-/** Where Cluster API carries clusters out. */
+/** Options for {@link Driver.clusterApi}: the MAAS client and the management cluster. */
 export interface ClusterApiOptions {
-  /** The MAAS whose machines the provider uses. Its clock is the driver's. */
+  /** A client for the MAAS region that the provider allocates machines from. The driver uses this client's clock. */
   maas: MaasClient;
-  /** The kubeconfig of the management cluster. Default what `kubectl` reads: the files in `KUBECONFIG`, or `~/.kube/config`, and in a pod its service account. */
+  /**
+   * Path of the management cluster's kubeconfig.
+   *
+   * Default: the same as `kubectl`, which is the files in `KUBECONFIG`, or `~/.kube/config`, or the service account
+   * inside a pod.
+   */
   kubeconfig?: string;
-  /** The context in it. Default the current one. */
+  /** The kubeconfig context to use. Default: the current context. */
   context?: string;
-  /** Where the objects of clusters are; made if there is none. Default that of the context, or else `default`. */
+  /**
+   * The namespace for the Cluster API objects, created if it does not exist. Default: the namespace of the context, or
+   * `default`.
+   */
   namespace?: string;
-  /** The time between two looks at a running operation, in milliseconds of the MAAS client's clock. Default 20 000. */
+  /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000. */
   intervalMs?: number | undefined;
-  /** The longest that an operation may take. Default 24 hours, or twice as long as planned if that is more. */
+  /**
+   * Maximum duration of an operation, in milliseconds. Default: 24 hours, or twice the planned duration if that is
+   * longer.
+   */
   timeoutMs?: number | undefined;
 }
 
-/** What stands in the place of Palette where there is none. */
+/** Passed to the constructor instead of a Palette client to select Cluster API. */
 class ManagementCluster {
   constructor(readonly places: object) {}
 }
 
-/** What making a cluster as described may do. */
+/** Options for {@link Driver.apply}. */
 export interface ApplyOptions extends UpdateOptions {
   /**
-   * Whether to approve that nodes are replaced. Otherwise a call that would replace any ends with the code `APPROVAL_NEEDED`
-   * before it changes anything: `replaces` of the error's `details` has their names. Nodes that an approved call has left to
-   * replace need no second approval.
+   * Approve replacing nodes.
+   *
+   * Without it, a call that would replace nodes fails with `APPROVAL_NEEDED` before it changes anything. The error's
+   * `details.replaces` lists the nodes. Resuming an approved call needs no second approval.
    */
   approve_repave?: boolean | undefined;
-  /** Whether to wait until somebody approves it in Palette, which asks only where a profile changes. */
+  /**
+   * Wait for a user to approve the repave in Palette. Palette asks for approval only when a cluster profile changes.
+   */
   wait_for_approval?: boolean | undefined;
 }
 
-/** What an update may do, and how long it may take. */
+/** Options for {@link Driver.update}. */
 export interface UpdateOptions extends ApplyLimits {
-  /** Whether to approve that nodes are replaced, if Palette asks. Otherwise the update waits until somebody does. */
+  /**
+   * Approve replacing nodes if Palette asks for approval. Without it, the update waits until a user approves the
+   * repave.
+   */
   approve_repave?: boolean | undefined;
   /**
-   * Whether to begin although the plan has a blocker, such as too few machines: Palette then waits until it is gone. Otherwise
-   * the update is refused before anything is changed.
+   * Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is resolved.
+   * Without this option, a blocker fails the update before anything is changed.
    */
   despite_blockers?: boolean | undefined;
 }
 
-/** Why a deletion is forced. */
+/** Options for {@link Driver.forceDelete}. */
 export interface ForceDeleteOptions {
-  /** Why, for the record. */
+  /** The reason for the force delete, which is recorded. */
   reason: string;
 }
 
 /**
- * Checks, creates, rolls and deletes clusters through Palette, on machines of one MAAS region. It keeps nothing between
- * calls: what it knows it reads from the two servers.
+ * Checks, creates, updates and deletes Palette clusters on the machines of one MAAS region.
+ *
+ * Describe the cluster in a {@link ClusterDocument}. Then call `check()` to validate it, `preview()` to see the plan,
+ * and `apply()` to make the changes. Methods that make changes return an {@link Operation}. The driver is stateless:
+ * each call reads the current state from MAAS and Palette. Use {@link Driver.clusterApi} to work without Palette.
  *
  * ```ts
- * const driver = new Driver(new maas.Client(), new palette.Client());
- * for await (const event of driver.create(await ClusterDocument.read('cluster.yaml'))) console.log(event);
+ * import { maas, palette } from 'palette-maas';
+ * import { ClusterDocument, Driver } from 'palette-maas/driver';
+ *
+ * // Palette stores this key in the cloud account that the driver creates.
+ * const driver = new Driver(new maas.Client(), new palette.Client(), { maasApiKey: process.env.MAAS_API_KEY });
+ * const document = await ClusterDocument.read('cluster.yaml');
+ * const preview = await driver.preview(document);
+ * console.log(preview);
+ * await driver.apply(document, { agreed: preview });
+ * console.log(await driver.status(document));
  * ```
  */
 export class Driver {
   readonly #native = new NativeDriver();
 
-  /** A driver over the servers that the environment names, as clients without arguments are. */
+  /** Creates a driver whose MAAS and Palette clients are configured from environment variables. */
   constructor();
-  /** A driver over a client of MAAS and a client of Palette whose scope is the project to work in. */
+  /** Creates a driver from a MAAS client and a Palette client that is scoped to the project to work in. */
   constructor(maas: MaasClient, palette: PaletteClient, options?: DriverOptions);
   constructor(...given: unknown[]) {
     const all = given.length > 0 ? given : [new MaasClient(), new PaletteClient()];
@@ -579,11 +667,17 @@ export class Driver {
   }
 
   /**
-   * A driver for clusters without Palette: Cluster API carries them out, with its provider for MAAS. {@link Driver.check},
-   * {@link Driver.preview}, {@link Driver.apply}, {@link Driver.delete}, {@link Driver.describe} and {@link Driver.kubeconfig} take the same documents and answer alike.
+   * Creates a driver that manages clusters through Cluster API and its MAAS provider, without Palette.
+   *
+   * {@link Driver.check}, {@link Driver.preview}, {@link Driver.apply}, {@link Driver.delete}, {@link Driver.describe}
+   * and {@link Driver.kubeconfig} accept the same documents and return the same types as they do with Palette.
    *
    * ```ts
-   * const driver = Driver.clusterApi({ kubeconfig: 'management.kubeconfig', maas: new maas.Client() });
+   * import { maas } from 'palette-maas';
+   * import { ClusterDocument, Driver } from 'palette-maas/driver';
+   *
+   * const driver = Driver.clusterApi({ maas: new maas.Client(), kubeconfig: 'management.kubeconfig' });
+   * console.log(await driver.check(await ClusterDocument.read('cluster.yaml')));
    * ```
    */
   static clusterApi(options: ClusterApiOptions): Driver {
@@ -595,60 +689,74 @@ export class Driver {
   }
 
   /**
-   * Looks at everything that {@link Driver.apply} needs, whether the cluster exists or not, and says everything that it found at once. It takes the document
-   * of a cluster or of a gateway, and changes nothing. Of a cluster that exists only that is an error which keeps it from becoming as described. Through
-   * Cluster API, what a management cluster would say that does not answer is skipped.
+   * Checks every prerequisite of {@link Driver.apply} and reports all findings together. Changes nothing.
+   *
+   * Accepts a cluster or gateway document, whether or not the cluster exists. For an existing cluster, a finding is an
+   * error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped if it
+   * is unreachable.
    */
   async check(document: ClusterFields | GatewayFields, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('check', 'Preflight', written(document), options);
   }
 
-  /** Looks at everything that {@link Driver.create} needs, for a cluster that must not exist yet, and says everything at once. Changes nothing. */
+  /**
+   * Checks every prerequisite of {@link Driver.create} and reports all findings together.
+   *
+   * The cluster must not exist yet. Changes nothing.
+   */
   async preflight(document: ClusterFields, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight', 'Preflight', written(document), options);
   }
 
   /**
-   * What {@link Driver.apply} would do, whether the cluster exists or not: which nodes it replaces, whether that needs an approval, the
-   * plan. Changes nothing. What stands in the way is in `blockers`.
+   * Returns the plan for {@link Driver.apply}, without changing anything.
+   *
+   * Works for new and existing clusters. The result shows which nodes would be replaced and whether that needs
+   * approval. `blockers` lists the problems that would prevent the operation.
    */
   async preview(document: ClusterFields, options?: OperationOptions): Promise<ClusterPreview> {
     return this.#ask('preview', 'ClusterPreview', written(document), options);
   }
 
-  /** What differs between the cluster and the document, and the plan of the update. Changes nothing. */
+  /** Returns the differences between the cluster and the document, and the update plan. Changes nothing. */
   async previewUpdate(document: ClusterFields, options?: OperationOptions): Promise<UpdatePreview> {
     return this.#ask('preview_update', 'UpdatePreview', written(document), options);
   }
 
-  /** The document of the running cluster of this name: applying it changes nothing, and `toYaml()` writes it. */
+  /** Exports a running cluster as a document. Applying the document changes nothing. Use `toYaml()` to save it. */
   async describe(cluster: string, options?: OperationOptions): Promise<ClusterDocument> {
     return ClusterDocument._of(await this.#ask('describe', 'ClusterDocument', nameOf(cluster), options));
   }
 
-  /** The nodes of a cluster as they are now. */
+  /** Returns the current nodes of a cluster. */
   async nodes(cluster: string | ClusterFields, options?: OperationOptions): Promise<NodeSeen[]> {
     return (await this.status(cluster, options)).nodes;
   }
 
-  /** The nodes and machines of a cluster as they are now, and its state. */
+  /** Returns the current state of a cluster, with its nodes and machines. */
   async status(cluster: string | ClusterFields, options?: OperationOptions): Promise<Look> {
     return this.#ask('status', 'Look', nameOf(cluster), options);
   }
 
-  /** The kubeconfig of a cluster, with the rights of an administrator. It prints as `***`; {@link Secret.expose} reads it. */
+  /** Returns the cluster's admin kubeconfig. The value prints as `***`; call {@link Secret.expose} to read it. */
   async kubeconfig(cluster: string | ClusterFields, options?: OperationOptions): Promise<Secret> {
     return new Secret(await this.#ask<string>('kubeconfig', 'string', nameOf(cluster), options));
   }
 
-  /** Which of these things exist now, with the machines that an existing cluster holds: for after an interruption. */
+  /**
+   * Returns the resources in `created` that still exist, plus the machines of any cluster among them.
+   *
+   * Use it to find out what an interrupted operation left behind.
+   */
   async readBack(created: readonly Resource[], options?: OperationOptions): Promise<Resource[]> {
     return this.#ask('read_back', 'Resource', created, options);
   }
 
   /**
-   * Creates the cluster, makes the one that there is as described, or goes on with what an earlier run left. It can be called
-   * again at any time: what is done already is not done twice. To have it do what you have seen, and nothing else:
+   * Creates or updates the cluster to match the document, or resumes an interrupted run.
+   *
+   * The call is idempotent: completed steps are not repeated. To apply only the changes that you have reviewed, pass
+   * the preview as `agreed`:
    *
    * ```ts
    * const preview = await driver.preview(document);
@@ -660,36 +768,46 @@ export class Driver {
     return new Operation(this.#native, 'apply', 'AppliedCluster', () => withLimits(document, apply, options));
   }
 
-  /** Creates the cluster and watches it until it is running, healthy and all of its nodes are ready. */
+  /** Creates the cluster and waits until it is running and healthy, with all nodes ready. */
   create(document: ClusterFields, options?: OperationLimits): Operation<CreatedCluster> {
     return new Operation(this.#native, 'create', 'CreatedCluster', () => ({ given: written(document), options, known: LIMITS }));
   }
 
   /**
-   * Makes the cluster as the document describes it, and compares what happened with the plan. If nothing differs but the cluster
-   * is not there yet, because its creation or an earlier update was left, it waits for that.
+   * Updates the cluster to match the document, and reports how the outcome compares with the plan.
+   *
+   * If the document has not changed but the creation or an earlier update is still in progress, waits for it to finish.
    */
   update(document: ClusterFields, update: UpdateOptions = {}, options?: OperationOptions): Operation<UpdatedCluster> {
     return new Operation(this.#native, 'update', 'UpdatedCluster', () => withLimits(document, update, options));
   }
 
   /**
-   * Deletes a cluster and the cloud account that was made for it, waits until MAAS has every machine back, and looks whether anything is left over. It takes the name or the
-   * document. One that is still being provisioned is refused: see {@link Driver.abort}.
+   * Deletes a cluster, given by name or document, and the cloud account that was created for it.
+   *
+   * Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
+   * provisioning; use {@link Driver.abort} in that case.
    */
   delete(cluster: string | ClusterFields, options?: OperationLimits): Operation<DeletedCluster> {
     return new Operation(this.#native, 'delete', 'DeletedCluster', () => ({ given: nameOf(cluster), options, known: LIMITS }));
   }
 
-  /** What {@link Driver.delete} would give back, to agree to: `driver.delete('lab', { agreed: preview })`. Changes nothing. What stands in the way is in `blockers`. */
+  /**
+   * Lists the resources that {@link Driver.delete} would release, without changing anything.
+   *
+   * To approve the result, pass it back: `driver.delete('lab', { agreed: preview })`. `blockers` lists the problems
+   * that would prevent the deletion.
+   */
   async previewDelete(cluster: string | ClusterFields, options?: OperationOptions): Promise<DeletionPreview> {
     return this.#ask('preview_delete', 'DeletionPreview', nameOf(cluster), options);
   }
 
   /**
-   * Restarts the workers of a running cluster in turns, or has MAAS test them, while the others carry on. Each one is drained first, and neither a health
-   * check nor the provider replaces it while it is away. The first failure stops the rest, and that server stays out of service. The same call goes on after
-   * an interruption, or once the server was mended, with those that are left. Through Palette servers are restarted and not tested.
+   * Runs a rolling restart, or rolling MAAS hardware tests, on the workers of a running cluster.
+   *
+   * Each node is drained first. Health checks and the provider do not replace a machine while it is out of service. The
+   * first failure stops the operation, and the failed machine stays out of service. After an interruption or a repair,
+   * repeat the call to continue with the remaining machines. Palette clusters support restarts only, not tests.
    */
   service(cluster: string | ClusterFields, what: ClusterServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
     return new Operation(this.#native, 'service', 'ServicedPools', () => {
@@ -699,8 +817,10 @@ export class Driver {
   }
 
   /**
-   * Brings workers of a running cluster back that do not answer any more, as `allowed` has it, and does what labels on their nodes ask for. Servers that are
-   * named are repaired now, whatever they answer.
+   * Repairs unreachable workers of a running cluster, following the repair policy in `allowed`.
+   *
+   * Also handles repair requests made with node labels. Machines listed in `machines` are repaired immediately, even if
+   * they are healthy.
    */
   repair(cluster: string | ClusterFields, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedServers> {
     return new Operation(this.#native, 'repair', 'RepairedServers', () => {
@@ -709,25 +829,31 @@ export class Driver {
     });
   }
 
-  /** Which workers do not answer, and what {@link Driver.repair} would do. Changes nothing. */
+  /** Lists the unreachable workers and the steps that {@link Driver.repair} would take. Changes nothing. */
   async previewRepair(cluster: string | ClusterFields, what: ClusterRepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
     return this.#ask('preview_repair', 'RepairPreview', [nameOf(cluster), clusterRepairOf(what).repair], options);
   }
 
-  /** What {@link Driver.service} would do. Changes nothing, and calls nothing. What stands in the way is in `blockers`. */
+  /**
+   * Returns the plan for {@link Driver.service}, without changing anything or calling any hook.
+   *
+   * `blockers` lists the problems that would prevent the operation.
+   */
   async previewService(cluster: string | ClusterFields, what: ClusterServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
     const { service, hooks } = clusterServiceOf(what);
     return this.#ask('preview_service', 'ServicePreview', [nameOf(cluster), service, Object.keys(hooks)], options);
   }
 
-  /** Stops a cluster that is still being provisioned and gives everything back. */
+  /** Cancels a cluster that is still provisioning, and releases its resources. */
   abort(cluster: string | ClusterFields, options?: OperationOptions): Operation<DeletedCluster> {
     return new Operation(this.#native, 'abort', 'DeletedCluster', () => ({ given: nameOf(cluster), options }));
   }
 
   /**
-   * Declares a cluster deleted that has been Deleting for at least 15 minutes. Machines stay behind and are named. Only administrators of the
-   * tenant or of the project may: Palette is asked what the key is.
+   * Force-deletes a cluster that has been in the Deleting state for at least 15 minutes.
+   *
+   * The machines are not released; the result lists them. Requires a tenant admin or project admin. The driver asks
+   * Palette for the role of the API key first.
    */
   forceDelete(cluster: string | ClusterFields, force: ForceDeleteOptions, options?: OperationOptions): Operation<DeletedCluster> {
     return new Operation(this.#native, 'force_delete', 'DeletedCluster', () => {
@@ -738,26 +864,33 @@ export class Driver {
   }
 
   /**
-   * Deletes a private cloud gateway and waits until MAAS has its machines back. It takes the name or the document. Machines that do not
-   * come back are in `leftovers`, with the command that releases them.
+   * Deletes a private cloud gateway, given by name or document, and waits until MAAS has released its machines.
+   *
+   * The result's `leftovers` lists any machines that were not released, with the command that releases them.
    */
   deleteGateway(gateway: string | GatewayFields, options?: OperationLimits): Operation<DeletedCluster> {
     return new Operation(this.#native, 'delete_gateway', 'DeletedCluster', () => ({ given: nameOf(gateway), options, known: LIMITS }));
   }
 
-  /** What {@link Driver.deleteGateway} would give back, to agree to. Changes nothing. What stands in the way is in `blockers`. */
+  /**
+   * Lists the resources that {@link Driver.deleteGateway} would release, without changing anything.
+   *
+   * To approve the result, pass it as `agreed`. `blockers` lists the problems that would prevent the deletion.
+   */
   async previewDeleteGateway(gateway: string | GatewayFields, options?: OperationOptions): Promise<DeletionPreview> {
     return this.#ask('preview_delete_gateway', 'DeletionPreview', nameOf(gateway), options);
   }
 
-  /** Looks at everything that the installation of a gateway needs and says everything at once. Changes nothing. */
+  /** Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing. */
   async preflightGateway(gateway: GatewayFields, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight_gateway', 'Preflight', written(gateway), options);
   }
 
   /**
-   * Asks what the vendor's installer asks, with what really exists to choose from, and gives the document of the answers. `ask` gets a
-   * question, with what was wrong with the last answer to it, and returns the answer, or {@link BACK}.
+   * Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
+   *
+   * Each prompt offers the choices that exist in your environment. `ask` is called with each prompt, including the
+   * validation error if the previous answer was rejected. It returns the answer, or {@link BACK} to go back one prompt.
    */
   async guideGateway(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
     if (typeof ask !== 'function') throw invalidInput('`ask` is no function');
@@ -773,17 +906,22 @@ export class Driver {
     }
   }
 
-  /** What to type and to answer in the vendor's own installers: the command line of today and the container of 2021. */
+  /**
+   * Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
+   *
+   * Covers the current Palette CLI and the 2021 installer container.
+   */
   async vendorInstallers(gateway: GatewayFields, options?: OperationOptions): Promise<string[]> {
     return this.#ask('vendor_installers', 'string', written(gateway), options);
   }
 
   /**
-   * Installs a private cloud gateway and waits until it can take on work: about forty minutes. The same call goes on with an installation
-   * that was broken off.
+   * Installs a private cloud gateway and waits until it is ready, which takes about 40 minutes. Repeat the call to
+   * resume an interrupted installation.
    *
-   * `manifest` is the file for what has to be applied to a small cluster that reaches Palette and MAAS (`kind create cluster` will do); the
-   * event of the kind `apply_manifest` says when. It holds secrets.
+   * `manifest` is the path to write the installer manifest to. The file contains secrets. When you receive the
+   * `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster from `kind
+   * create cluster` is enough.
    */
   installGateway(gateway: GatewayFields, manifest: string, options?: OperationLimits): Operation<InstalledGateway> {
     return new Operation(this.#native, 'install_gateway', 'InstalledGateway', () => {

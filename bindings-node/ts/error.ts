@@ -1,56 +1,56 @@
-/** The errors of the SDK: one tree under {@link PaletteMaasError}; `code` is the same in every language. */
+/** The SDK's error classes. All extend {@link PaletteMaasError}, and their codes are the same in every language. */
 
 import { constants } from 'node:os';
 
 import type { Problem, Resource } from './lifecycle-types.js';
 
-/** What an error tells beside its text. */
+/** The fields of an error, as the native module reports them. */
 export interface ErrorInfo {
-  /** The kind's code, e.g. `REFUSED`. */
+  /** The code of the error's category, such as `REFUSED`. */
   kind: string;
-  /** The stable code, e.g. `NOT_FOUND` or `E_FORCE_TOO_EARLY`. */
+  /** The stable error code, such as `NOT_FOUND` or `E_FORCE_TOO_EARLY`. */
   code: string;
-  /** What was wrong, without code and operation. */
+  /** The description of the problem, without the code or the operation name. */
   message: string;
-  /** The whole text. */
+  /** The full error message. */
   text: string;
-  /** What to do. */
+  /** A suggestion for fixing the problem. */
   hint: string | null;
-  /** The operation, e.g. `machine.deploy`. */
+  /** The name of the operation that failed, such as `machine.deploy`. */
   operation: string | null;
-  /** The server's own code. */
+  /** The error code that the server returned. */
   serverCode: string | null;
-  /** The server's reference for this answer. */
+  /** The server's reference ID for this response. Include it when you contact the server's operators. */
   reference: string | null;
-  /** The HTTP status. */
+  /** The HTTP status code, if the server responded. */
   status: number | null;
-  /** How many attempts were made; 0 if nothing was sent. */
+  /** Number of attempts made, or 0 if no request was sent. */
   attempts: number;
-  /** The body of the answer, without secrets. */
+  /** The response body with secrets redacted. */
   body: string | null;
-  /** Which input fields were refused, and why. */
+  /** Validation messages for the rejected input fields, keyed by field name. */
   fields: Record<string, string[]>;
-  /** Structured facts, e.g. a refusal's arguments. */
+  /** Structured data about the error, such as the values that caused a `RefusedError`. */
   details: unknown;
-  /** When trying again makes sense, in milliseconds. */
+  /** Milliseconds to wait before retrying. */
   retryAfterMs: number | null;
-  /** Whether the same call may succeed later without any change. */
+  /** Whether retrying the same call later may succeed. */
   retryable: boolean;
-  /** The text of the error below. */
+  /** The message of the underlying error. */
   cause: string | null;
 }
 
-/** Structured facts of an error. */
+/** Structured data about an error. */
 export interface ErrorDetails {
-  /** What exists by now because of the operation that failed. */
+  /** The resources that the operation created before it failed. */
   created?: Resource[];
-  /** Everything that is wrong with a document or stands in the way, each with its place. */
+  /** All validation errors and blockers, each with its location in the document. */
   problems?: Problem[];
-  /** What else is known. */
+  /** Additional data, which depends on the error code. */
   [name: string]: unknown;
 }
 
-/** The error below, with the `code` that programs look for after a call of Node's own, e.g. `ECONNREFUSED`. */
+/** Builds the underlying error, with a Node-style `code` such as `ECONNREFUSED`. */
 function below(text: string): Error {
   const cause = new Error(text);
   const number = Number(/\(os error (\d+)\)/.exec(text)?.[1]);
@@ -59,12 +59,28 @@ function below(text: string): Error {
   return code === undefined ? cause : Object.assign(cause, { code });
 }
 
-/** Under this name errors say their kind to other copies of the package. */
+/** The property that identifies an error's kind across multiple installed copies of this package. */
 const KIND = Symbol.for('palette-maas.kind');
 
-/** The base of every error of this package. */
+/**
+ * The base class of the errors that this package throws.
+ *
+ * Test for a subclass, such as {@link NotFoundError}, or compare the stable `code`. `hint` suggests a fix, and
+ * `retryable` tells you whether a retry may succeed. Errors never contain secrets.
+ *
+ * ```ts
+ * import { maas, PaletteMaasError } from 'palette-maas';
+ *
+ * try {
+ *   await new maas.Client().machines.allocate({ cpu_count: 4096 });
+ * } catch (error) {
+ *   if (!(error instanceof PaletteMaasError)) throw error;
+ *   console.log(error.code, error.hint);
+ * }
+ * ```
+ */
 export class PaletteMaasError extends Error {
-  /** Errors of another copy of the package count, too: npm installs one for each version that is wanted. */
+  /** Makes `instanceof` also match errors from another copy of this package, if npm has installed several versions. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     const kind = (value as { [KIND]?: string } | null | undefined)?.[KIND];
     const isSame = kind !== undefined && (this === PaletteMaasError || classes[kind] === this);
@@ -72,29 +88,29 @@ export class PaletteMaasError extends Error {
   }
 
   override readonly name: string = 'PaletteMaasError';
-  /** The stable code, e.g. `NOT_FOUND` or `E_FORCE_TOO_EARLY`. */
+  /** The stable error code, such as `NOT_FOUND` or `E_FORCE_TOO_EARLY`. */
   readonly code: string;
-  /** What to do. */
+  /** A suggestion for fixing the problem. */
   readonly hint: string | null;
-  /** The operation, e.g. `machine.deploy`. */
+  /** The name of the operation that failed, such as `machine.deploy`. */
   readonly operation: string | null;
-  /** The server's own code. */
+  /** The error code that the server returned. */
   readonly serverCode: string | null;
-  /** The server's reference for this answer. */
+  /** The server's reference ID for this response. Include it when you contact the server's operators. */
   readonly reference: string | null;
-  /** The HTTP status, if there was an answer. */
+  /** The HTTP status code, if the server responded. */
   readonly status: number | null;
-  /** How many attempts were made; 0 if nothing was sent. */
+  /** Number of attempts made, or 0 if no request was sent. */
   readonly attempts: number;
-  /** The body of the answer, without secrets. */
+  /** The response body with secrets redacted. */
   readonly body: string | null;
-  /** Which input fields were refused, and why. */
+  /** Validation messages for the rejected input fields, keyed by field name. */
   readonly fields: Record<string, string[]>;
-  /** Structured facts, e.g. a refusal's arguments. */
+  /** Structured data about the error, such as the values that caused a `RefusedError`. */
   readonly details: ErrorDetails | null;
-  /** When trying again makes sense, in milliseconds. */
+  /** Milliseconds to wait before retrying. */
   readonly retryAfterMs: number | null;
-  /** Whether the same call may succeed later without any change. */
+  /** Whether retrying the same call later may succeed. */
   readonly retryable: boolean;
 
   /** @internal */
@@ -115,65 +131,65 @@ export class PaletteMaasError extends Error {
     Object.defineProperty(this, KIND, { value: info.kind });
   }
 
-  /** With the message, which `JSON.stringify` would leave out. */
+  /** Returns the error's fields, including `message`, which `JSON.stringify` would otherwise omit. */
   toJSON(): object {
     return { ...this, message: this.message };
   }
 }
 
-/** A value was refused before anything was sent. */
+/** An argument, option or document is invalid. No request was sent. */
 export class InvalidInputError extends PaletteMaasError { override readonly name = 'InvalidInputError'; }
-/** The server refused a value; `fields` names it where the server does. */
+/** The server rejected a value. `fields` names the invalid fields if the server reports them. */
 export class BadRequestError extends PaletteMaasError { override readonly name = 'BadRequestError'; }
-/** The server does not accept the credentials. */
+/** The server rejected the credentials. */
 export class UnauthorizedError extends PaletteMaasError { override readonly name = 'UnauthorizedError'; }
-/** The credentials may not do this, or the object is locked. */
+/** The credentials lack permission for this action, or the object is locked. */
 export class ForbiddenError extends PaletteMaasError { override readonly name = 'ForbiddenError'; }
-/** The object belongs to another scope. */
+/** The object belongs to a different Palette scope (project or tenant) than the client. */
 export class ScopeError extends PaletteMaasError { override readonly name = 'ScopeError'; }
-/** No such object, or not visible with these credentials. */
+/** The object does not exist, or is not visible with these credentials. */
 export class NotFoundError extends PaletteMaasError { override readonly name = 'NotFoundError'; }
 /** An object with this name exists already. */
 export class AlreadyExistsError extends PaletteMaasError { override readonly name = 'AlreadyExistsError'; }
-/** This part of the API is no longer served. */
+/** The server no longer provides this endpoint. */
 export class GoneError extends PaletteMaasError { override readonly name = 'GoneError'; }
-/** The object is in a state that forbids this. */
+/** The object's current state does not allow this action. */
 export class StateConflictError extends PaletteMaasError { override readonly name = 'StateConflictError'; }
 /** MAAS has no free machine that satisfies the constraints. */
 export class NoMatchingMachineError extends PaletteMaasError { override readonly name = 'NoMatchingMachineError'; }
-/** Too many requests, also after the retries. */
+/** The server is still rate-limiting requests after all retries. */
 export class RateLimitedError extends PaletteMaasError { override readonly name = 'RateLimitedError'; }
-/** The server cannot answer now. */
+/** The server is temporarily unavailable. */
 export class UnavailableError extends PaletteMaasError { override readonly name = 'UnavailableError'; }
-/** The server failed. */
+/** The server reported an internal error. */
 export class ServerError extends PaletteMaasError { override readonly name = 'ServerError'; }
-/** The call may or may not have been carried out; read the state back before you repeat it. */
+/** The request may or may not have taken effect. Check the current state before you retry. */
 export class OutcomeUnknownError extends PaletteMaasError { override readonly name = 'OutcomeUnknownError'; }
-/** No connection; nothing was sent. */
+/** The client could not connect to the server. No request was sent. */
 export class ConnectError extends PaletteMaasError { override readonly name = 'ConnectError'; }
 /** The TLS handshake failed; nothing was sent. */
 export class TlsError extends PaletteMaasError { override readonly name = 'TlsError'; }
-/** The connection broke while the answer was awaited or read. */
+/** The connection failed while the client was waiting for or reading the response. */
 export class TransportError extends PaletteMaasError { override readonly name = 'TransportError'; }
-/** The server answered with a redirect, which is never followed. */
+/** The server responded with a redirect. The client never follows redirects. */
 export class RedirectedError extends PaletteMaasError { override readonly name = 'RedirectedError'; }
-/** The server refuses the time of the request. */
+/** The server rejected the request's timestamp, because the client and server clocks differ. */
 export class ClockSkewError extends PaletteMaasError { override readonly name = 'ClockSkewError'; }
-/** The server's version lacks what was asked for. */
+/** The server's version does not support this call. */
 export class ServerTooOldError extends PaletteMaasError { override readonly name = 'ServerTooOldError'; }
-/** The answer is not what the API describes. */
+/** The response does not have the expected format. */
 export class DecodeError extends PaletteMaasError { override readonly name = 'DecodeError'; }
-/** The answer is larger than the configured limit. */
+/** The response exceeds the configured size limit. */
 export class TooLargeError extends PaletteMaasError { override readonly name = 'TooLargeError'; }
-/** The time allowed has passed. */
+/** The request or wait timed out. */
 export class TimeoutError extends PaletteMaasError { override readonly name = 'TimeoutError'; }
-/** What was waited for has reached a state from which it cannot succeed. */
+/** The object being waited for entered a failed state. */
 export class FailedStateError extends PaletteMaasError { override readonly name = 'FailedStateError'; }
-/** The call was cancelled without an `AbortSignal`. */
+/** The call was cancelled by something other than an `AbortSignal`. */
 export class CancelledError extends PaletteMaasError { override readonly name = 'CancelledError'; }
-/** The lifecycle rules refuse this; `code` is the refusal's own (`E_…`). */
+/** A lifecycle rule does not allow this request. `code` gives the specific reason (`E_…`). */
 export class RefusedError extends PaletteMaasError { override readonly name = 'RefusedError'; }
-/** A fault of this library; please report it. */
+/** A bug in this library. Please report it. */
 export class InternalError extends PaletteMaasError { override readonly name = 'InternalError'; }
 
 const classes: Record<string, new (info: ErrorInfo) => PaletteMaasError> = {
@@ -206,7 +222,7 @@ const classes: Record<string, new (info: ErrorInfo) => PaletteMaasError> = {
   INTERNAL: InternalError,
 };
 
-/** @internal An error that the facade itself finds. */
+/** @internal Creates an error that originates in the TypeScript layer. */
 export function failure(code: string, message: string, hint: string | null = null): PaletteMaasError {
   const text = `${code}: ${message}${hint === null ? '' : `; ${hint}`}`;
   return toError({
@@ -226,7 +242,7 @@ export function toError(info: ErrorInfo): PaletteMaasError {
   return new (classes[info.kind] ?? PaletteMaasError)({ ...info, text, hint });
 }
 
-/** Methods as they are called here: `log_in()` is `logIn()`, `resource_pools.list()` is `resourcePools.list()`. */
+/** Converts method names in a message to camelCase: `log_in()` becomes `logIn()`. */
 function methods(text: string): string {
   return text.replace(/[a-z]+(?:_[a-z]+)+(?=(?:\(…\))?(?:\.\w+)?\(\))/g, (name) => name.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()));
 }

@@ -1,6 +1,6 @@
-/** Each entry point loads this first: a bundle that cannot work says what to write instead. */
+/** Loaded first by every entry point. If the package was bundled, it throws an error that explains the fix. */
 
-/** @internal What keeps the package out of a bundle. */
+/** @internal The hint that explains how to exclude this package from a bundle. */
 export const KEEP_OUT =
   'keep `palette-maas` out of bundles: name it in `serverExternalPackages` of Next.js, `external` of esbuild or `externals` of webpack';
 

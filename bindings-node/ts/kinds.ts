@@ -1,8 +1,8 @@
-/** What kind each object is that a server sent: they are plain objects, which do not know it themselves. */
+/** Tracks the API type of each response object, because plain objects carry no type information. */
 
 import { kinds as described } from './native.js';
 
-/** The name of a record; where it depends on the object's `type`, a name for each, those of all others under an empty one. */
+/** A record name, or a map from the object's `type` to a record name. The empty key is the fallback. */
 type RecordName = string | Record<string, string>;
 
 interface Described {
@@ -13,7 +13,7 @@ interface Described {
 interface Kind {
   kinds: string[];
   fields: [name: string, record: RecordName][];
-  /** Other names of its fields. */
+  /** Aliases for the record's fields. */
   also: PropertyDescriptorMap | undefined;
 }
 
@@ -22,7 +22,7 @@ interface Kinds {
   records: Map<string, Kind>;
 }
 
-/** The field under which an object that is given to a call carries its kinds. */
+/** The field that carries an object's API types when the object is passed as an argument. */
 const KIND = '$palette_maas_kind';
 
 const apis = new Map<string, Kinds>();
@@ -42,7 +42,7 @@ function kindsOf(api: string): Kinds {
   return kinds;
 }
 
-/** Another name for a field: nobody who lists the fields meets it twice. */
+/** Defines a non-enumerable alias for a field. */
 function alias([name, place]: [string, string]): [string, PropertyDescriptor] {
   const way = place.split('/');
   return [name, {
@@ -58,7 +58,7 @@ function alias([name, place]: [string, string]): [string, PropertyDescriptor] {
   }];
 }
 
-/** @internal Remembers what the objects in the answer to a call are. */
+/** @internal Records the API types of the objects in a call's response. */
 export function remember(api: string, call: string, answer: unknown): void {
   const { answers, records } = kindsOf(api);
   const record = answers[call];
@@ -80,7 +80,7 @@ function see(value: unknown, record: RecordName, records: Kinds['records']): voi
   for (const [name, inner] of kind.fields) see(fields[name], inner, records);
 }
 
-/** @internal The object with its kinds, if they are known: the native side then takes it for nothing else. */
+/** @internal Tags an object with its API types, if known, so that the native module can reject the wrong type. */
 export function marked(fields: object, original: object): object {
   const kinds = known.get(original);
   return kinds === undefined ? fields : { ...fields, [KIND]: kinds };

@@ -1,8 +1,9 @@
 /**
- * The pure lifecycle engine: no I/O, no clock, no randomness.
+ * The lifecycle engine: pure functions that validate and plan cluster changes, with no I/O, clock or randomness.
  *
- * Each function exists twice: with plain objects, and as `…Json` with JSON text, whose answer is canonical (sorted keys,
- * no white space, defaults left out) and the same byte for byte in Rust, Python and Node.
+ * Each function takes plain objects, and has a `…Json` variant that takes and returns JSON text. The JSON output is
+ * canonical: keys are sorted, and whitespace and default values are omitted. It is byte-identical in Rust, Python and
+ * Node.
  */
 
 import './external.js';
@@ -17,7 +18,7 @@ import { inWordsToo } from './words.js';
 
 export type * from './lifecycle-types.js';
 
-/** The JSON text of what a function answers: everything in the envelope between `{"value":` and `}`. */
+/** Calls an engine function, and returns the JSON text inside its `{"value": …}` envelope. */
 function run(name: string, arguments_: string[]): string {
   for (const argument of arguments_) {
     if (typeof argument !== 'string') throw invalidInput(`${name}: expected JSON text, not ${typeof argument}`);
@@ -27,72 +28,82 @@ function run(name: string, arguments_: string[]): string {
   return envelope.slice('{"value":'.length, -1);
 }
 
-/** What is wrong with what is wanted, without a look at the world. Empty if nothing is. */
+/** Validates a desired state on its own, without the observed state, and returns any errors and warnings. */
 export function validate(desired: Desired): Finding[] {
   return inWordsToo('Finding', JSON.parse(validateJson(stringify(desired))) as Finding[]);
 }
 
-/** {@link validate} on JSON text. */
+/** Like {@link validate}, but takes and returns JSON text. */
 export function validateJson(desired: string): string {
   return run('validate', [desired]);
 }
 
-/** How many addresses each cluster and gateway needs, steady and at the peak of a rollout, and which ranges overlap. */
+/**
+ * Calculates how many IP addresses each cluster and gateway needs, and finds overlapping address ranges.
+ *
+ * The result covers both the steady state and the peak of a rolling update.
+ */
 export function planNetwork(input: NetworkInput): NetworkPlan {
   return inWordsToo('NetworkPlan', JSON.parse(planNetworkJson(stringify(input))) as NetworkPlan);
 }
 
-/** {@link planNetwork} on JSON text. */
+/** Like {@link planNetwork}, but takes and returns JSON text. */
 export function planNetworkJson(input: string): string {
   return run('plan_network', [input]);
 }
 
 /**
- * Whether a request may be carried out now, and what is wanted then.
+ * Checks whether a request is allowed in the cluster's current state (`world`), and returns the new desired state.
  *
- * @throws {@link RefusedError} whose `code` is the refusal's (`E_…`), with `hint`, `details` and perhaps `retryAfterMs`.
+ * @throws {@link RefusedError} if the request is not allowed. `code` gives the reason (`E_…`). The error also has
+ * `hint`, `details` and sometimes `retryAfterMs`.
  */
 export function admit(request: Request, world: World): Admission {
   return inWordsToo('Admission', JSON.parse(admitJson(stringify(request), stringify(world))) as Admission);
 }
 
-/** {@link admit} on JSON text. */
+/** Like {@link admit}, but takes and returns JSON text. */
 export function admitJson(request: string, world: string): string {
   return run('admit', [request, world]);
 }
 
-/** What to do now, why, and when to ask again. Carries nothing out. */
+/**
+ * Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again. Does not run
+ * the actions.
+ */
 export function decide(world: World): Decision {
   return JSON.parse(decideJson(stringify(world))) as Decision;
 }
 
-/** {@link decide} on JSON text. */
+/** Like {@link decide}, but takes and returns JSON text. */
 export function decideJson(world: string): string {
   return run('decide', [world]);
 }
 
 /**
- * What would happen: the steps of the request, or of what is wanted already, with machines, availability, duration,
- * risks and alternatives. Nothing is carried out. The plan prints as a table.
+ * Returns the plan for a request, without running it. If you omit the request, plans the changes already in progress.
+ *
+ * The plan lists the steps, machines, availability, duration, risks and alternatives. It prints as a table.
  */
 export function preview(world: World, request: Request | null = null, options: PreviewOptions = {}): Plan {
   return inWordsToo('Plan', JSON.parse(previewJson(stringify(world), stringify(request), stringify(options))) as Plan);
 }
 
-/** {@link preview} on JSON text. */
+/** Like {@link preview}, but takes and returns JSON text. */
 export function previewJson(world: string, request = 'null', options = '{}'): string {
   return run('preview', [world, request, options]);
 }
 
 /**
- * Will this restart my nodes? For each pool of the second document, whether going there from the first replaces its nodes, and why.
- * It goes by meaning: the order of a list, a key's comment and line ends replace nobody.
+ * Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool in `after`.
+ *
+ * The comparison is semantic: list order, SSH key comments and line endings do not cause a replacement.
  */
 export function rebuilds(before: ClusterDocument, after: ClusterDocument): Rebuild[] {
   return JSON.parse(rebuildsJson(stringify(before), stringify(after))) as Rebuild[];
 }
 
-/** {@link rebuilds} on JSON text. */
+/** Like {@link rebuilds}, but takes and returns JSON text. */
 export function rebuildsJson(before: string, after: string): string {
   return run('rebuilds', [before, after]);
 }

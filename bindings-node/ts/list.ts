@@ -1,16 +1,16 @@
-/** Lists: whole ones, and those that page by themselves. */
+/** List results: complete, paginated and streaming. */
 
 import { inspect, type InspectOptions } from 'node:util';
 
 import { Awaitable } from './awaitable.js';
 import { type PaletteMaasError, toError, type ErrorInfo, failure } from './error.js';
 
-/** The elements of an answer that could be read; `unreadable` has one error for each of the others. */
+/** The items that a list call returns. Items that could not be decoded are omitted and reported in `unreadable`. */
 export class List<T> extends Array<T> {
-  /** One error, with its JSON path, for each element that could not be read. */
+  /** One error for each item that could not be decoded, with the item's JSON path. */
   declare readonly unreadable: PaletteMaasError[];
 
-  /** Arrays made from this one are plain. */
+  /** Makes methods such as `map` and `filter` return plain arrays. */
   static override get [Symbol.species](): ArrayConstructor {
     return Array;
   }
@@ -23,7 +23,9 @@ export class List<T> extends Array<T> {
   }
 }
 
-/** What tells a large object from others, and how it is: a list of machines with their eighty fields each says nothing. */
+/**
+ * The fields that are printed for large objects in a list. Printing all 80 fields of each machine would be unreadable.
+ */
 const TELLING = ['hostname', 'name', 'system_id', 'status', 'power_state'];
 
 class Shown {
@@ -38,7 +40,7 @@ class Shown {
   }
 }
 
-/** @internal What a call says of a list beside its elements. */
+/** @internal The metadata of one page of a list. */
 export interface Page {
   unreadable: ErrorInfo[];
   /** The token of the next page. */
@@ -50,11 +52,13 @@ export function newList<T>(): List<T> {
   return Object.defineProperty(new List<T>(), 'unreadable', { value: [], enumerable: false });
 }
 
-/** @internal Asks for the page of this token, the first without one, and adds what is on it to the list. */
+/**
+ * @internal Fetches the page for a token, or the first page if there is no token, and appends its items to the list.
+ */
 export type Ask<T> = (to: List<T>, token: string | undefined, stop: AbortSignal) => Promise<Page>;
 
 /**
- * A long list, asked for page by page while it is read; `await` gives all of it.
+ * A paginated list. Use `for await` to fetch the pages as needed, or `await` to fetch all items.
  *
  * ```ts
  * for await (const cluster of client.clusters.list()) console.log(cluster.metadata.name);
@@ -70,7 +74,7 @@ export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
     this.#ask = ask;
   }
 
-  /** The pages one by one, with the errors of what could not be read. */
+  /** Iterates over the pages. Each page's `unreadable` lists the items that could not be decoded. */
   pages(): AsyncGenerator<List<T>, void, undefined> {
     const stop = new AbortController();
     return stoppable(this.#walk(stop), stop);
@@ -106,7 +110,7 @@ export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
     }
   }
 
-  /** The elements one by one. One that cannot be read is thrown as its error, after the others of its page. */
+  /** Iterates over the items. If an item cannot be decoded, its error is thrown after the other items on its page. */
   [Symbol.asyncIterator](): AsyncGenerator<T, void, undefined> {
     const stop = new AbortController();
     return stoppable(this.#elements(stop), stop);
@@ -135,7 +139,7 @@ export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
   }
 }
 
-/** Whoever leaves need not wait for the next element, which may come tomorrow. */
+/** Lets the consumer leave the loop immediately, without waiting for a next item that may never arrive. */
 function stoppable<T>(generator: AsyncGenerator<T, void, undefined>, stop: AbortController): AsyncGenerator<T, void, undefined> {
   const finish = generator.return.bind(generator);
   generator.return = (value) => {
@@ -146,7 +150,7 @@ function stoppable<T>(generator: AsyncGenerator<T, void, undefined>, stop: Abort
 }
 
 /**
- * A list without an end: read it with `for await`. It is no promise, so that an async function can return it.
+ * An endless stream of items. Read it with `for await`. It is not a promise, so an async function can return it.
  *
  * ```ts
  * for await (const change of client.machines.watch()) console.log(change.kind);
@@ -160,12 +164,12 @@ export class Endless<T> implements AsyncIterable<T> {
     this.#pages = pages;
   }
 
-  /** What arrives together, one list after the other, with the errors of what could not be read. */
+  /** Iterates over batches of items that arrive together. Each batch's `unreadable` lists its decoding errors. */
   pages(): AsyncGenerator<List<T>, void, undefined> {
     return this.#pages.pages();
   }
 
-  /** The elements one by one. */
+  /** Iterates over the items as they arrive. */
   [Symbol.asyncIterator](): AsyncGenerator<T, void, undefined> {
     return this.#pages[Symbol.asyncIterator]();
   }

@@ -1,28 +1,32 @@
-/** What the clients trace, told to a function of the program's choice. */
+/** Forwards the clients' log records to a function that you provide. */
 
 import { types } from 'node:util';
 
 import { invalidInput } from './error.js';
 
-/** Something that happened during a call. No secret that the client knows is in it. */
+/** A log record from an API call. Secrets known to the client are redacted. */
 export interface LogRecord {
-  /** The API: `maas`. */
+  /** The source of the record, such as `maas`. */
   logger: string;
   level: 'error' | 'warn' | 'info' | 'debug' | 'trace';
-  /** What happened: `call ended`, `call failed`, `trying again`, … */
+  /** The log message, such as `call ended`, `call failed` or `trying again`. */
   message: string;
-  /** `operation`, `method`, `path` (with placeholders), `status`, `attempts`, `duration_ms`, `code`, … */
+  /**
+   * Structured fields, such as `operation`, `method`, `path` (with placeholders), `status`, `attempts`, `duration_ms`
+   * and `code`.
+   */
   fields: Record<string, unknown>;
 }
 
-/** Hears of records. What it throws becomes a warning of the process: logging never fails a call. */
+/** A function that receives log records. If it throws, the error becomes a process warning and the call continues. */
 export type Logger = (record: LogRecord) => void;
 
 let current: Logger | undefined;
 
 /**
- * Lets this function hear of all calls that begin from now on, also of those of clients that are there already; nothing
- * or `null` ends it. Without one nothing is traced.
+ * Sets the logger for all future calls, including calls on existing clients.
+ *
+ * Pass `null` or no argument to disable logging. Logging is off by default.
  *
  * ```ts
  * setLogger(({ level, message, fields }) => console.error(level, message, fields));

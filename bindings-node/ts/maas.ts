@@ -13,32 +13,40 @@ export type { Fields, Response } from './response.js';
 export * from './maas/index.js';
 export { NodeStatus as MachineStatus } from './maas/machine.js';
 
-/** What a call of any kind sends beside method and path. */
+/** The query and body of a raw request sent with {@link Client.call}. */
 export interface AnyCall {
-  /** The query; a list repeats the name. */
+  /** Query parameters. An array value repeats the parameter. */
   query?: Fields | undefined;
-  /** A form, which nearly every operation takes. */
+  /** Form fields, which most MAAS operations expect. */
   form?: Fields | undefined;
-  /** Anything else than a form. */
+  /** A raw request body, for endpoints that do not take a form. */
   body?: string | Uint8Array | undefined;
   /** The content type of `body`. Default `application/octet-stream`. */
   content_type?: string | undefined;
 }
 
 /**
- * A client of one MAAS server.
+ * A client for the MAAS API.
+ *
+ * Collections such as `client.machines` list and create objects. Handles such as `client.machine('node02')` act on one
+ * object. {@link Client.call} sends a raw request to any endpoint.
+ *
+ * Pass `url` and `apiKey`, such as `http://10.11.12.13:5240/MAAS` and `consumer:token:secret`. If you omit both, the
+ * client reads `MAAS_URL` and `MAAS_API_KEY`.
  *
  * ```ts
- * const client = new maas.Client({ url: 'http://10.11.12.13:5240/MAAS', apiKey: 'consumer:token:secret' });
- * const ready = await client.machines.list({ pool: 'prod', status: 'Ready' });
- * ```
+ * import { maas } from 'palette-maas';
  *
- * Without `url` and `apiKey` both are read from `MAAS_URL` and `MAAS_API_KEY`.
+ * const client = new maas.Client();
+ * for (const machine of await client.machines.list({ status: 'Ready' })) {
+ *   console.log(machine.hostname, machine.cpu_count);
+ * }
+ * ```
  */
 export class Client extends ClientCalls {
   constructor(options?: ClientOptions);
   constructor(url: string | URL, apiKey: string | Secret, options?: ClientOptions);
-  /** A client without a key, which can do little else than `logIn`. */
+  /** Creates a client without an API key. Call `logIn` first, because most calls require authentication. */
   constructor(url: string | URL);
   /** @internal */
   constructor(connection: Connection);
@@ -47,10 +55,11 @@ export class Client extends ClientCalls {
   }
 
   /**
-   * Any call of the API, with the same credentials, retries and errors as all others.
+   * Sends a raw request to any MAAS endpoint, with the client's authentication, retries and error handling.
    *
-   * `path` is relative to the API's base and keeps its final slash (`tags/`, `machines/p77gwg/`); an operation is the
-   * query field `op`. A GET, PUT or DELETE is repeated after a failure in doubt, a POST is not.
+   * `path` is relative to the API base URL and includes the trailing slash (`tags/`, `machines/p77gwg/`). Put the name
+   * of a MAAS operation in the `op` query parameter. If the outcome of a request is unknown, GET, PUT and DELETE are
+   * retried, but POST is not.
    *
    * ```ts
    * await client.call('POST', 'tags/', { form: { name: 'gpu' } });

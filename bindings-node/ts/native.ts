@@ -100,7 +100,10 @@ function load(): Native {
 export const { CallHandle, NativeClient, NativeDriver, NativeOperation, NativeTestbed, inWords, keyOf, kinds, lifecycle,
   clusterApi, documentText, readDocument, writeDocument, runCommand } = load();
 
-/** @internal The variables that the native part goes by: in worker threads and in some test runners the process has others. */
+/**
+ * @internal Returns `process.env` for the native module. In worker threads and some test runners, it differs from the
+ * OS environment.
+ */
 export function environment(): string {
   return JSON.stringify(process.env);
 }

@@ -1,4 +1,4 @@
-/** Typed client for the Spectro Cloud Palette API, as far as clusters on MAAS need it. */
+/** Typed client for the parts of the Spectro Cloud Palette API that clusters on MAAS use. */
 
 import type { Secret } from './calls.js';
 import './external.js';
@@ -13,37 +13,44 @@ export type { Fields } from './response.js';
 export * from './palette/index.js';
 
 /**
- * How a client is configured. Without `url` and `apiKey` both are read from the environment; with a `url` alone, `logIn` comes
- * first.
+ * Options for creating a Palette client.
+ *
+ * If you omit `url` and `apiKey`, both are read from the environment. If you pass only `url`, call `logIn` first.
  */
 export interface ClientOptions extends AnyClientOptions {
-  /** Calls apply to this project, by name or uid. Without it they apply to the tenant. */
+  /** The name or UID of the project that calls apply to. Without it, calls apply to the tenant. */
   project?: string;
 }
 
-/** What a call of any kind sends beside method and path. */
+/** The query and body of a raw request sent with {@link Client.call}. */
 export interface AnyCall {
-  /** The query; a list repeats the name. */
+  /** Query parameters. An array value repeats the parameter. */
   query?: Fields | undefined;
   /** The body, sent as JSON. */
   body?: unknown;
 }
 
 /**
- * A client of Palette.
+ * A client for the Palette API.
+ *
+ * Collections such as `client.clusters` list and create objects. Handles such as `client.cluster('edge-lab')` act on
+ * one object. Calls apply to a project or to the tenant; {@link Client.project} and {@link Client.tenant} change the
+ * scope. {@link Client.call} sends a raw request to any endpoint.
+ *
+ * Pass `url` (such as `https://api.spectrocloud.com`), `apiKey` and `project`. If you omit `url` and `apiKey`, the
+ * client reads `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
  *
  * ```ts
- * const client = new palette.Client({ url: 'https://api.spectrocloud.com', apiKey: 'my-api-key', project: 'Default' });
- * for await (const cluster of client.clusters.list()) console.log(cluster.metadata.name);
- * ```
+ * import { palette } from 'palette-maas';
  *
- * Without `url` and `apiKey` both are read from `PALETTE_URL` and `PALETTE_API_KEY`, and the project from
- * `PALETTE_PROJECT`.
+ * const client = new palette.Client();
+ * for await (const profile of client.clusterProfiles.list()) console.log(profile.metadata.name);
+ * ```
  */
 export class Client extends ClientCalls {
   constructor(options?: ClientOptions);
   constructor(url: string | URL, apiKey: string | Secret, options?: ClientOptions);
-  /** A client without a key, which can only `logIn`. */
+  /** Creates a client without an API key. Call `logIn` before any other method. */
   constructor(url: string | URL);
   /** @internal */
   constructor(connection: Connection);
@@ -51,13 +58,13 @@ export class Client extends ClientCalls {
     super(connect('palette', ...given));
   }
 
-  /** The same client, whose calls apply to this project: its uid or its name, which is looked up at the first call. */
+  /** Returns a client scoped to a project, given by name or UID. A name is resolved on the first call. */
   project(nameOrUid: string): this {
     if (typeof nameOrUid !== 'string' || nameOrUid === '') throw invalidInput('`project` is no name and no uid');
     return this.#scoped(nameOrUid);
   }
 
-  /** The same client, whose calls apply to the tenant. */
+  /** Returns a client scoped to the tenant. */
   tenant(): this {
     return this.#scoped();
   }
@@ -68,8 +75,9 @@ export class Client extends ClientCalls {
   }
 
   /**
-   * Any call of the API, with the same credentials, scope, retries and errors as all others. Answers the JSON value that
-   * came, `null` if there was none.
+   * Sends a raw request to any Palette endpoint, with the client's authentication, scope, retries and error handling.
+   *
+   * Returns the parsed JSON response, or `null` if the response has no body.
    *
    * ```ts
    * await client.call('GET', '/v1/users/info');

@@ -1,6 +1,8 @@
 /**
- * What callers give, as plain data. `JSON.stringify` alone leaves out what it has no words for, and a condition that is left out means more: all
- * machines instead of one.
+ * Converts arguments to plain data.
+ *
+ * `JSON.stringify` alone silently drops values that it cannot represent. A dropped filter could then match all machines
+ * instead of one.
  */
 
 import { types } from 'node:util';
@@ -9,7 +11,7 @@ import { invalidInput } from './error.js';
 import { isSecret } from './secret.js';
 
 /**
- * In the place of a condition: anything will do, as if it had been left out.
+ * Pass this as a filter or constraint to match any value, as if you had omitted it.
  *
  * ```ts
  * await client.machines.list({ owner: process.env.OWNER ?? ANY });
@@ -24,10 +26,12 @@ type Fields = Record<string, unknown>;
 type Path = (string | number)[];
 
 /**
- * @internal The same value as objects, lists, text, numbers, booleans and `null`. Fields that are `undefined` or {@link ANY} stay as they are. What needs no
- * change is not copied; `note` completes what an object has become.
+ * @internal Converts a value to plain objects, arrays, strings, numbers, booleans and `null`.
  *
- * @throws {@link InvalidInputError} for what is nothing of all that, with its place.
+ * Fields that are `undefined` or {@link ANY} are kept. Values that need no conversion are not copied. `note` can add
+ * fields to each converted object.
+ *
+ * @throws {@link InvalidInputError} with the path of any value that cannot be converted.
  */
 export function plain(given: unknown, note = (fields: object, _original: object): object => fields): unknown {
   const path: Path = [];
@@ -90,7 +94,7 @@ export function plain(given: unknown, note = (fields: object, _original: object)
   return read(given);
 }
 
-/** @internal The options that a caller gave, as a plain object with all their fields; these are as they were given. */
+/** @internal Returns the caller's options as a plain object, without converting the field values. */
 export function optionsOf<Options extends object>(given: Options | null | undefined, expected = 'an object with options'): Options {
   const options = isObject(given) ? meaningOf(given, []) : (given ?? {});
   if (!isObject(options)) {
@@ -100,12 +104,12 @@ export function optionsOf<Options extends object>(given: Options | null | undefi
   return options as Options;
 }
 
-/** Whether this can have options by name. */
+/** Whether the value is an object that can hold named options. */
 function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);
 }
 
-/** What an object stands for: itself, if it is a plain one, or else the value that it has for JSON, or a copy with all fields that can be read. */
+/** Returns a plain object unchanged. For other objects, returns the JSON value or a copy of all readable fields. */
 function meaningOf(value: object, path: Path): unknown {
   const prototype = Object.getPrototypeOf(value) as object | null;
   const isPlain = prototype === null || isLast(prototype);
@@ -129,12 +133,12 @@ function meaningOf(value: object, path: Path): unknown {
   return isPlain ? value : fields;
 }
 
-/** Whether this is the object from which all others inherit. Test runners have one for themselves, and one for the tests. */
+/** Whether this is the root prototype. Test runners have separate roots for the runner and for the tests. */
 function isLast(prototype: object): boolean {
   return prototype === Object.prototype || (Object.getPrototypeOf(prototype) === null && Object.hasOwn(prototype, 'isPrototypeOf'));
 }
 
-/** The fields that an object has and inherits, with what accessors answer, and whether there is more to it. */
+/** Returns an object's own and inherited fields, including getters, and whether it may have hidden state. */
 function readable(value: object): { fields: Fields; hides: boolean } {
   const fields: Fields = { ...value };
   // What the language and the platform bring along says nothing by its accessors, such as the size of a file.
@@ -151,7 +155,7 @@ function readable(value: object): { fields: Fields; hides: boolean } {
   return { fields, hides };
 }
 
-/** The class of an object, with an article. */
+/** Returns the object's class name with "a" or "an", for error messages. */
 function kindOf(value: object): string {
   const tag = types.isProxy(value) ? 'Proxy' : Object.prototype.toString.call(value).slice('[object '.length, -1);
   const name = (tag === 'Object' && (value as { constructor?: { name?: string } }).constructor?.name) || tag;

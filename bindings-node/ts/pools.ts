@@ -1,4 +1,4 @@
-/** Pools of machines on MAAS, without Palette: got, rolled, resized and given back. */
+/** Allocates, deploys, updates, scales and releases machine pools on MAAS, without Palette. */
 
 import './external.js';
 
@@ -22,19 +22,33 @@ import { inWordsToo } from './words.js';
 export type {
   Agreement, AppliedPools, DeletionPreview, Look, MachineSet, NodeSeen, PoolsPreview, Preflight, ReleasedPools, RepairedServers, RepairPreview, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
-/** What documents are made of. */
+/** The types of the fields in a document. */
 export type { KubernetesWorkers, MachineConditions, MachinePool, ReadyCheck, Repair, Strategy } from './lifecycle-types.js';
 export type { RepairOptions, ServiceOptions } from './service.js';
 
-/** Pools of machines as a user describes them. */
+/** The fields of a machine pools document. See `examples/pools.yaml` for a commented example. */
 export interface PoolsDocument extends PoolsFields {
-  /** Version of this shape: 1. */
+  /** The version of the document format. Must be 1. */
   schema_version: number;
 }
 
-/** Pools of machines as a user describes them. Its fields can be changed, and what is wrong afterwards still has its line. */
+/**
+ * The desired state of a named set of machine pools, usually read from `pools.yaml`.
+ *
+ * Each pool has a size, allocation constraints, an image and a rolling update strategy. Pass the document to a {@link
+ * PoolDriver} to check, preview or apply it. You can edit its fields in code; errors still refer to the lines of the
+ * original file.
+ *
+ * ```ts
+ * import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
+ *
+ * const document = await PoolsDocument.read('pools.yaml');
+ * for (const pool of document.pools) if (pool.name === 'compute') pool.size = 3;
+ * console.log(await new PoolDriver().preview(document));
+ * ```
+ */
 export class PoolsDocument extends Written<PoolsFields> {
-  /** A document that is written in code. {@link PoolDriver.check} says what is wrong with it. */
+  /** Creates a document from its fields, without validating them. Use {@link PoolDriver.check} to validate it. */
   constructor(fields: PoolsFields);
   /** @internal */
   constructor(fields: PoolsFields, warnings: readonly Problem[]);
@@ -43,30 +57,39 @@ export class PoolsDocument extends Written<PoolsFields> {
   }
 
   /**
-   * Reads a YAML or JSON file.
+   * Reads the document from a YAML or JSON file.
    *
-   * @throws {@link InvalidInputError} that names every mistake with its line; `details.problems` has them one by one.
+   * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
+   * and `details.problems` lists them individually.
    */
   static async read(path: string | URL): Promise<PoolsDocument> {
     return PoolsDocument.parse(await textOf(path), String(path));
   }
 
-  /** Reads YAML or JSON text. `file` stands before the lines of its mistakes; files that it names lie beside that. */
+  /**
+   * Parses the document from YAML or JSON text.
+   *
+   * `file` is the file name to show in error messages. Paths in the document are resolved relative to it.
+   */
   static parse(text: string, file = 'document'): PoolsDocument {
     return parsed('PoolsDocument', text, file, (fields: PoolsFields, warnings) => new PoolsDocument(fields, warnings));
   }
 
-  /** The document as YAML text. Comments of a text that it was read from are not kept. */
+  /** Serializes the document to YAML. Comments in the original file are not preserved. */
   toYaml(): string {
     return this.yaml('PoolsDocument');
   }
 
-  /** A copy that can be changed without changing this one. */
+  /** Returns a deep copy of the document. */
   copy(): PoolsDocument {
     return copied(this, new PoolsDocument(structuredClone({ ...this }), this.warnings));
   }
 
-  /** The path of the document's JSON Schema, for editors: `# yaml-language-server: $schema=…`. */
+  /**
+   * Returns the path of the document's JSON Schema.
+   *
+   * Use it to get validation in your editor: `# yaml-language-server: $schema=PATH`.
+   */
   static schemaPath(): string {
     return join(__dirname, '..', 'schemas', 'pools-document.json');
   }
@@ -80,44 +103,67 @@ function textOrDocument(pools: string | PoolsFields): string | object {
   return typeof pools === 'string' ? pools : written(pools);
 }
 
-/** How a driver of pools is configured, beside its client. */
+/** Options and hooks for creating a {@link PoolDriver}. */
 export interface PoolDriverOptions {
-  /** The time between two looks at a running operation, in milliseconds of the client's clock. Default 20 000. */
+  /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000. */
   intervalMs?: number | undefined;
-  /** The longest that an operation may take. Default 24 hours, or twice as long as planned if that is more. */
+  /**
+   * Maximum duration of an operation, in milliseconds. Default: 24 hours, or twice the planned duration if that is
+   * longer.
+   */
   timeoutMs?: number | undefined;
-  /** Says of each deployed machine whether it is ready, at every look. */
+  /** Called for each deployed machine on every poll. Returns whether the machine is ready. */
   isReady?: ((machine: NodeSeen) => boolean | Promise<boolean>) | undefined;
   /**
-   * Is called before a machine that was in use is given back. Until it has returned, the machine stays. If it throws, that is told as an
-   * event, and it is called again later.
+   * Called before an in-use machine is released. The release waits until the hook returns.
+   *
+   * If the hook throws, the driver reports an event and calls the hook again later.
    */
   beforeRelease?: ((machine: NodeSeen) => unknown) | undefined;
-  /** Is called once a new machine is ready, and when one stays that was to go. The machine counts when it has returned; if it throws, it is called again later. */
+  /**
+   * Called when a new machine is ready, and when a machine's pending release is cancelled.
+   *
+   * The machine counts as available only after the hook returns. If the hook throws, it is called again later.
+   */
   afterDeploy?: ((machine: NodeSeen) => unknown) | undefined;
-  /** Is called before {@link PoolDriver.service} takes a server out of service. If it throws, the server stays, and no further one has its turn. */
+  /**
+   * Called before {@link PoolDriver.service} takes a machine out of service.
+   *
+   * If the hook throws, the machine stays in service and no further machines are serviced.
+   */
   beforeService?: ((machine: NodeSeen) => unknown) | undefined;
-  /** Is called once that server is in service again. */
+  /** Called after a serviced machine is back in service. */
   afterService?: ((machine: NodeSeen) => unknown) | undefined;
-  /** Is called to have the system of a drained server shut down that MAAS cannot ask, for example by `ssh … poweroff`. */
+  /** Called to shut down a drained machine that MAAS cannot shut down gracefully, for example with `ssh … poweroff`. */
   shutDown?: ((machine: NodeSeen) => unknown) | undefined;
 }
 
 /**
- * Carries pools of machines out on one MAAS region. It keeps nothing between calls: what it knows it reads from MAAS.
+ * Manages machine pools in one MAAS region, without Palette.
+ *
+ * A machine pool is a group of machines that are deployed with the same configuration. Describe the pools in a {@link
+ * PoolsDocument}, call `preview()` to see the plan, and call `apply()` to allocate, deploy, replace and release
+ * machines. The driver is stateless: each call reads the current state from MAAS.
  *
  * ```ts
+ * import { maas } from 'palette-maas';
+ * import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
+ *
  * const driver = new PoolDriver(new maas.Client());
- * for await (const event of driver.apply(await PoolsDocument.read('pools.yaml'))) console.log(event);
+ * const document = await PoolsDocument.read('pools.yaml');
+ * const preview = await driver.preview(document);
+ * console.log(preview);
+ * await driver.apply(document, { agreed: preview });
+ * console.log(await driver.status(document));
  * ```
  */
 export class PoolDriver {
   readonly #native = new NativeDriver();
   readonly #hooks: Hooks = {};
 
-  /** A driver over the MAAS that the environment names, as a client without arguments is. */
+  /** Creates a driver from the `MAAS_URL` and `MAAS_API_KEY` environment variables. */
   constructor();
-  /** A driver over a client of MAAS, whose clock it takes. */
+  /** Creates a driver from a MAAS client. The driver uses this client's clock. */
   constructor(maas: MaasClient, options?: PoolDriverOptions);
   constructor(...given: unknown[]) {
     const [maas, options] = (given.length > 0 ? given : [new MaasClient()]) as [MaasClient, PoolDriverOptions?];
@@ -136,17 +182,21 @@ export class PoolDriver {
     open(this.#native.open(maas._connection.native, undefined, stringify(others)));
   }
 
-  /** Whether {@link PoolDriver.apply} could carry the document out, with everything that was found at once. Changes nothing. */
+  /** Checks every prerequisite of {@link PoolDriver.apply} and reports all findings together. Changes nothing. */
   async check(document: PoolsFields, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('check', 'Preflight', written(document), options);
   }
 
-  /** What {@link PoolDriver.apply} would do. Changes nothing. What stands in the way is in `blockers`. */
+  /**
+   * Returns the plan for {@link PoolDriver.apply}, without changing anything.
+   *
+   * `blockers` lists the problems that would prevent the operation.
+   */
   async preview(document: PoolsFields, options?: OperationOptions): Promise<PoolsPreview> {
     return this.#ask('preview', 'PoolsPreview', written(document), options);
   }
 
-  /** All pools that machines of MAAS belong to, by the names of their documents. */
+  /** Returns the status of all machine pools in the MAAS region, keyed by document name. */
   async list(options?: OperationOptions): Promise<Record<string, Look>> {
     const pools = await this.#ask<Record<string, Look>>('list', 'null', null, options);
     for (const look of Object.values(pools)) inWordsToo('Look', look);
@@ -154,27 +204,34 @@ export class PoolDriver {
   }
 
   /**
-   * The pools of this name.
+   * Returns the status of the machine pools with this document name.
    *
-   * @throws `NOT_FOUND` with the names that there are.
+   * @throws `NOT_FOUND` if no machine pools have this name. The message lists the names that exist.
    */
   async get(name: string, options?: OperationOptions): Promise<Look> {
     return this.#ask('get', 'Look', nameOf(name), options);
   }
 
-  /** The document of the pools of this name: applying it changes nothing, and `toYaml()` writes it. Warnings say what MAAS does not know of it. */
+  /**
+   * Exports existing machine pools as a document.
+   *
+   * Applying the exported document changes nothing. Use `toYaml()` to save it. Warnings name the settings that cannot
+   * be recovered from MAAS.
+   */
   async describe(name: string, options?: OperationOptions): Promise<PoolsDocument> {
     return new PoolsDocument(await this.#ask<PoolsFields>('describe', 'PoolsDocument', nameOf(name), options));
   }
 
-  /** The machines of these pools as MAAS shows them now. */
+  /** Returns the current MAAS status of the machines in a document's pools. */
   async status(pools: string | PoolsFields, options?: OperationOptions): Promise<Look> {
     return this.#ask('status', 'Look', nameOf(pools), options);
   }
 
   /**
-   * Gets the machines that a document describes, replaces outdated ones, gives surplus ones back, or goes on with what an earlier run
-   * left. It can be called again at any time. To have it do what you have seen, and nothing else:
+   * Reconciles the machine pools with the document, or resumes an interrupted run.
+   *
+   * Allocates and deploys missing machines, replaces outdated machines and releases surplus machines. You can safely
+   * repeat the call. To apply only the changes that you have reviewed, pass the preview as `agreed`:
    *
    * ```ts
    * const preview = await driver.preview(document);
@@ -187,93 +244,125 @@ export class PoolDriver {
   }
 
   /**
-   * Keeps pools as described until it is stopped, by its signal, `stop()` or the end of the loop over its events. It takes a document, or the
-   * path of a file, which is read again when it has changed. It replaces machines that fail, and goes on after failures of MAAS.
+   * Reconciles the machine pools continuously, replacing machines that fail.
+   *
+   * Accepts a document or a file path. The file is reloaded when it changes. The operation continues after MAAS errors.
+   * To stop it, abort its signal, call `stop()` or leave the loop over its events.
    */
   watch(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
     return new Operation(this.#native, 'watch', 'null', () => ({ given: textOrDocument(pools), options, hooks: this.#hooks }));
   }
 
   /**
-   * Gives all machines of these pools back. With a document, machines that are workers of a Kubernetes cluster are drained first and leave
-   * it. By name they are given back whatever runs on them.
+   * Releases all machines in a document's pools.
+   *
+   * If you pass the document, Kubernetes workers are drained and removed from their cluster first. If you pass only its
+   * name, the machines are released without draining.
    */
   delete(pools: string | PoolsFields, options?: OperationLimits): Operation<ReleasedPools> {
     return new Operation(this.#native, 'delete', 'ReleasedPools', () => ({ given: textOrDocument(pools), options, known: LIMITS, hooks: this.#hooks }));
   }
 
-  /** What {@link PoolDriver.delete} would give back, to agree to: `driver.delete('lab', { agreed: preview })`. Changes nothing. What stands in the way is in `blockers`. */
+  /**
+   * Lists the resources that {@link PoolDriver.delete} would release, without changing anything.
+   *
+   * To approve the result, pass it back: `driver.delete('lab', { agreed: preview })`. `blockers` lists the problems
+   * that would prevent the deletion.
+   */
   async previewDelete(pools: string | PoolsFields, options?: OperationOptions): Promise<DeletionPreview> {
     return this.#ask('preview_delete', 'DeletionPreview', textOrDocument(pools), options);
   }
 
   /**
-   * Restarts the servers of a document's pools in turns, or has MAAS test them, while the others carry on. Workers of a Kubernetes cluster are
-   * drained first. The first failure stops the rest, and that server stays out of service. The same call goes on after an interruption, or once
-   * the server was mended, with those that are left.
+   * Runs a rolling restart, or rolling MAAS hardware tests, on the machines in a document's pools.
+   *
+   * Kubernetes workers are drained first. The first failure stops the operation, and the failed machine stays out of
+   * service. After an interruption or a repair, repeat the call to continue with the remaining machines.
    */
   service(document: PoolsFields, what: ServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
     return new Operation(this.#native, 'service', 'ServicedPools', () => ({ given: [written(document), serviceOf(what)], options, known: LIMITS, hooks: this.#hooks }));
   }
 
-  /** What {@link PoolDriver.service} would do. Changes nothing. What stands in the way is in `blockers`. */
+  /**
+   * Returns the plan for {@link PoolDriver.service}, without changing anything.
+   *
+   * `blockers` lists the problems that would prevent the operation.
+   */
   async previewService(document: PoolsFields, what: ServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
     return this.#ask('preview_service', 'ServicePreview', [written(document), serviceOf(what), Object.keys(this.#hooks)], options);
   }
 
   /**
-   * Brings servers of a document's pools back that do not answer any more, as `repair` of their pool allows it. One that cannot be brought back is marked as
-   * broken, and another machine is taken, if `ready.replace_after_s` is there. Nothing else of the document is carried out.
+   * Repairs unreachable machines, following the `repair` policy of each machine pool.
+   *
+   * If `ready.replace_after_s` is set, a machine that cannot be repaired is marked Broken and replaced. Other changes
+   * in the document are not applied.
    */
   repair(document: PoolsFields, what: RepairOptions = {}, options?: OperationLimits): Operation<RepairedServers> {
     return new Operation(this.#native, 'repair', 'RepairedServers', () => ({ given: [written(document), optionsOf(what)], options, known: LIMITS, hooks: this.#hooks }));
   }
 
-  /** Which servers do not answer, and what {@link PoolDriver.repair} would do. Changes nothing, and does not call `isReady`. */
+  /**
+   * Lists the unreachable machines and the steps that {@link PoolDriver.repair} would take.
+   *
+   * Changes nothing, and does not call the `isReady` hook.
+   */
   async previewRepair(document: PoolsFields, what: RepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
     return this.#ask('preview_repair', 'RepairPreview', [written(document), optionsOf(what)], options);
   }
 
   /**
-   * Has a machine leave, by its host name or system id: the next {@link PoolDriver.apply} gives it back and gets another one in its place. For
-   * a week these pools do not take it again, unless {@link PoolDriver.readmit} lets them.
+   * Marks a machine for removal from its pool, by hostname or system ID.
+   *
+   * The next {@link PoolDriver.apply} releases the machine and allocates a replacement. The pools do not allocate the
+   * machine again for a week, unless you call {@link PoolDriver.readmit}.
    */
   async remove(pools: string | PoolsFields, machine: string, options?: OperationOptions): Promise<void> {
     await this.#ask('remove', 'null', [nameOf(pools), machine], options);
   }
 
-  /** Lets these pools take a machine again that was removed, or that they avoid because it has failed. */
+  /** Makes a removed or failed machine eligible for allocation to these machine pools again. */
   async readmit(pools: string | PoolsFields, machine: string, options?: OperationOptions): Promise<void> {
     await this.#ask('readmit', 'null', [nameOf(pools), machine], options);
   }
 
   /**
-   * Has a machine left alone, or all of a zone or with a tag: they are neither replaced nor given back nor taken. They get the tag
-   * `maintenance` in MAAS, which needs an administrator's key. Returns their names.
+   * Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
+   *
+   * Machines in maintenance are not replaced, released or allocated. This adds the MAAS tag `maintenance`, which
+   * requires an admin API key.
    */
   async beginMaintenance(machines: string | MachineSet, options?: OperationOptions): Promise<string[]> {
     return this.#ask('begin_maintenance', 'string', setOf(machines), options);
   }
 
-  /** Ends what {@link PoolDriver.beginMaintenance} began. Returns the names of the machines. */
+  /** Takes machines out of maintenance, and returns their hostnames. */
   async endMaintenance(machines: string | MachineSet, options?: OperationOptions): Promise<string[]> {
     return this.#ask('end_maintenance', 'string', setOf(machines), options);
   }
 
   /**
-   * Gives a pool another size without its document, within `min_size` and `max_size` that this sets, and returns its name. The next {@link PoolDriver.apply}
-   * carries it out, or {@link PoolDriver.watch} within a minute. The pool need not be named where only one can be scaled.
+   * Sets the size of a machine pool without editing the document, and returns the pool's name.
+   *
+   * The size must be between the document's `min_size` and `max_size`. The next {@link PoolDriver.apply} makes the
+   * change; a running {@link PoolDriver.watch} picks it up within a minute. You can omit `pool` if only one pool is
+   * scalable.
    */
   async scale(pools: string | PoolsFields, size: number, pool?: string | null, options?: OperationOptions): Promise<string> {
     return this.#ask('scale', 'string', [nameOf(pools), pool ?? null, size], options);
   }
 
-  /** Has nobody's {@link PoolDriver.apply} change anything of these pools until {@link PoolDriver.resume}. {@link PoolDriver.delete} still gives them back. */
+  /**
+   * Pauses the machine pools until you call {@link PoolDriver.resume}.
+   *
+   * While they are paused, no {@link PoolDriver.apply} in any process changes them. {@link PoolDriver.delete} still
+   * releases the machines.
+   */
   async pause(pools: string | PoolsFields, options?: OperationOptions): Promise<void> {
     await this.#ask('pause', 'null', nameOf(pools), options);
   }
 
-  /** Ends what {@link PoolDriver.pause} began, and has a rollout tried again that was suspended because its machines failed. */
+  /** Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed. */
   async resume(pools: string | PoolsFields, options?: OperationOptions): Promise<void> {
     await this.#ask('resume', 'null', nameOf(pools), options);
   }

@@ -1,27 +1,27 @@
-/** Answers as they came: their heads, and the whole of one that no method knows. */
+/** Response metadata, and the raw responses that `client.call()` returns. */
 
 import { inspect } from 'node:util';
 
-/** The head of an answer, without secrets. */
+/** The status, headers and timing of an HTTP response, with secrets redacted. */
 export interface ResponseMeta {
-  /** The operation, e.g. `machine.deploy`. */
+  /** The name of the operation that sent the request, such as `machine.deploy`. */
   operation: string;
   /** The HTTP status. */
   status: number;
-  /** The headers, names in lower case. */
+  /** The response headers, with lowercase names. */
   headers: Record<string, string>;
-  /** How many attempts were made until this answer. */
+  /** Number of attempts up to and including this response. */
   attempts: number;
-  /** From the beginning of this attempt until the head arrived, in milliseconds. */
+  /** Milliseconds from the start of this attempt until the response headers arrived. */
   elapsedMs: number;
 }
 
-/** Collects the heads of the answers to the calls of `client.withResponseLog(log)`. */
+/** Records the status and headers of each response. Attach it with `client.withResponseLog(log)`. */
 export class ResponseLog {
-  /** The heads of all answers, those of attempts that were repeated included, in order of arrival. */
+  /** All responses in order of arrival, including responses to attempts that were retried. */
   readonly all: ResponseMeta[] = [];
 
-  /** The head of the latest answer. */
+  /** The most recent response, or `undefined` if no response has arrived yet. */
   get last(): ResponseMeta | undefined {
     return this.all.at(-1);
   }
@@ -29,16 +29,16 @@ export class ResponseLog {
 
 type Field = string | number | boolean;
 
-/** Names and values of a query or a form. */
+/** Query or form parameters, keyed by name. */
 export type Fields = Record<string, Field | Field[] | null | undefined>;
 
-/** The answer to a call of any kind. Printing it does not show the body, which may be secret. */
+/** The raw response from `client.call()`. Printing it omits the body, which may contain secrets. */
 export class Response {
   /** The HTTP status. */
   readonly status: number;
-  /** The headers, names in lower case, without secrets. */
+  /** The response headers, with lowercase names and with secrets redacted. */
   readonly headers: Record<string, string>;
-  /** How many attempts were made. */
+  /** Number of attempts that the request took. */
   readonly attempts: number;
   readonly #body: Buffer;
 
@@ -50,17 +50,17 @@ export class Response {
     this.#body = Buffer.from(answer.body, 'base64');
   }
 
-  /** The body as it came. */
+  /** The raw response body. */
   get body(): Uint8Array {
     return new Uint8Array(this.#body);
   }
 
-  /** The body as text. */
+  /** Returns the response body as text. */
   text(): string {
     return this.#body.toString('utf8');
   }
 
-  /** The body, read as JSON. */
+  /** Parses the response body as JSON. */
   json(): unknown {
     return JSON.parse(this.text());
   }

@@ -1,15 +1,15 @@
 import { inspect } from 'node:util';
 
-/** Something secret that a server answered, such as a kubeconfig. It prints as `***`; {@link Secret.expose} reads it. */
+/** A secret value from a server, such as a kubeconfig. It prints as `***`; call {@link Secret.expose} to read it. */
 export class Secret<T = string> {
   readonly #value: T;
 
-  /** Hides a value. */
+  /** Wraps a value so that it is masked when printed. */
   constructor(value: T) {
     this.#value = value;
   }
 
-  /** The value itself. */
+  /** Returns the secret in plain text. Do not log or store the result. */
   expose(): T {
     return this.#value;
   }
@@ -28,7 +28,7 @@ export class Secret<T = string> {
   }
 }
 
-/** @internal Also one that another copy of the package has made, as npm installs them for two versions. */
+/** @internal Whether the value is a `Secret`, including a `Secret` from another installed version of this package. */
 export function isSecret(value: object): value is Secret<unknown> {
   return value instanceof Secret || (typeof (value as Secret).expose === 'function' && String(value) === '***');
 }

@@ -1,68 +1,78 @@
-/** Servers that are restarted or tested in turns. */
+/** Options for rolling restarts, hardware tests and repairs. */
 
 import { invalidInput } from './error.js';
 import type { NodeSeen, Repair } from './lifecycle-types.js';
 import { optionsOf } from './plain-data.js';
 
-/** What is done with servers that are serviced in turns. */
+/** Options for a rolling restart or rolling hardware tests. */
 export interface ServiceOptions {
-  /** Names or tags of MAAS's testing scripts. Without any, the servers are restarted. */
+  /** Names or tags of the MAAS testing scripts to run. If empty, the machines are restarted instead. */
   tests?: string[] | undefined;
-  /** What the scripts take: `{ 'firmware-r740': { version: '2.19' } }`. */
+  /** Parameters for each script, such as `{ 'firmware-r740': { version: '2.19' } }`. */
   parameters?: Record<string, Record<string, string>> | undefined;
-  /** The pools, by name; all without any. */
+  /** Names of the pools to service. Default: all pools. */
   pools?: string[] | undefined;
-  /** So many servers may be away at the same time, with those that are locked, in maintenance, or out of service for another call. Default 1. */
+  /**
+   * Maximum number of unavailable machines, including machines that are locked, in maintenance, or being serviced by
+   * another call. Default: 1.
+   */
   maxParallel?: number | undefined;
-  /** The pause after each server, in milliseconds. */
+  /** Delay after each machine, in milliseconds. */
   betweenMs?: number | undefined;
-  /** Only servers that have not passed all of the tests for this time, in milliseconds. */
+  /** Skip machines that passed all of the tests within this period, in milliseconds. */
   olderThanMs?: number | undefined;
   /**
-   * Whether servers may lose their power while their systems run, if neither MAAS nor `shutDown` can have these shut down. Without it they are refused.
+   * Allow a hard power-off if neither MAAS nor `shutDown` can shut a machine down gracefully. Without it, the driver
+   * refuses to service such machines.
    */
   allowPowerCut?: boolean | undefined;
 }
 
-/** The same as the engine reads it. */
+/** Converts service options to the format of the native module. */
 export function serviceOf(what: ServiceOptions): object {
   const { maxParallel = 1, betweenMs = 0, olderThanMs, allowPowerCut = false, ...others } = optionsOf(what);
   const older = olderThanMs === undefined ? {} : { older_than_s: Math.floor(olderThanMs / 1000) };
   return { ...others, max_parallel: maxParallel, between_s: Math.floor(betweenMs / 1000), ...older, allow_power_cut: allowPowerCut };
 }
 
-/** What is to be repaired. */
+/** Options for repairing machines. */
 export interface RepairOptions {
-  /** Host names of servers that are repaired now, whatever they answer. */
+  /** Hostnames of machines to repair immediately, even if they are healthy. */
   machines?: string[] | undefined;
-  /** Whether it goes on until it is stopped. */
+  /** Keep monitoring and repairing until the operation is stopped. */
   watch?: boolean | undefined;
 }
 
-/** The same for the workers of a running cluster. */
+/** Options for repairing the workers of a running cluster. */
 export interface ClusterRepairOptions extends RepairOptions, Pick<ClusterServiceOptions, 'beforeService' | 'afterService' | 'shutDown'> {
-  /** What may be done with silent servers, as `repair` in a pool's document: `{ restart_after_s: 600 }`. */
+  /**
+   * The repair policy for unreachable machines, in the format of a machine pool's `repair` field: `{ restart_after_s:
+   * 600 }`.
+   */
   allowed?: Partial<Repair> | undefined;
 }
 
-/** The same as the engine reads it, with what it may call. */
+/** Splits cluster repair options into the native module's options and the hooks. */
 export function clusterRepairOf(what: ClusterRepairOptions): { repair: object; hooks: Record<string, (machine: NodeSeen) => unknown> } {
   const { machines, watch, allowed, ...others } = optionsOf(what);
   const { hooks } = clusterServiceOf(others);
   return { repair: { ...(machines && { machines }), ...(allowed && { allowed }), watch: watch ?? false }, hooks };
 }
 
-/** The same for the workers of a running cluster. */
+/** Options for a rolling restart or rolling hardware tests on the workers of a running cluster. */
 export interface ClusterServiceOptions extends ServiceOptions {
-  /** Is called before a server is taken out of service. If it throws, the server stays, and no further one has its turn. */
+  /**
+   * Called before a machine is taken out of service. If it throws, the machine stays in service and no further machines
+   * are serviced.
+   */
   beforeService?: ((machine: NodeSeen) => unknown) | undefined;
-  /** Is called once that server is in service again. */
+  /** Called after a serviced machine is back in service. */
   afterService?: ((machine: NodeSeen) => unknown) | undefined;
-  /** Is called to have the system of a drained server shut down that MAAS cannot ask, for example by `ssh … poweroff`. */
+  /** Called to shut down a drained machine that MAAS cannot shut down gracefully, for example with `ssh … poweroff`. */
   shutDown?: ((machine: NodeSeen) => unknown) | undefined;
 }
 
-/** The same as the engine reads it, with what it may call. */
+/** Splits cluster service options into the native module's options and the hooks. */
 export function clusterServiceOf(what: ClusterServiceOptions): { service: object; hooks: Record<string, (machine: NodeSeen) => unknown> } {
   const { beforeService, afterService, shutDown, ...others } = optionsOf(what);
   for (const [name, hook] of Object.entries({ beforeService, afterService, shutDown })) if (hook !== undefined && typeof hook !== 'function') throw invalidInput(`\`${name}\` is no function`);

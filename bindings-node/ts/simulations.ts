@@ -1,8 +1,11 @@
-/** Simulated servers that the environment names in the place of others. Where several do so at the same time, the latest that still run count. */
+/**
+ * A testbed that has overridden the environment variables. If several overlap, the most recent running testbed takes
+ * effect.
+ */
 
 interface Simulation {
   readonly servers: object;
-  /** What each variable was before. */
+  /** The previous value of each environment variable. */
   readonly before: Map<string, string | undefined>;
 }
 
@@ -10,12 +13,12 @@ interface Simulation {
 const KEY = Symbol.for('palette-maas.simulations');
 const running = ((globalThis as { [KEY]?: Simulation[] })[KEY] ??= []);
 
-/** @internal The simulated servers that the environment names, if there are any. */
+/** @internal Returns the testbed that the environment currently points to, if any. */
 export function simulatedServers(): object | undefined {
   return running.at(-1)?.servers;
 }
 
-/** @internal Has the environment name these servers; what is returned ends that. */
+/** @internal Points the environment to a testbed. Returns a function that restores the variables. */
 export function simulate(servers: object, variables: Record<string, string>): () => void {
   const simulation = { servers, before: new Map(Object.keys(variables).map((name) => [name, process.env[name]])) };
   Object.assign(process.env, variables);

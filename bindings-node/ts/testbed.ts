@@ -1,4 +1,4 @@
-/** Simulated MAAS and Palette servers on loopback, with a simulated clock. */
+/** Simulated MAAS and Palette servers on loopback, with a simulated clock and fault injection. */
 
 import './external.js';
 
@@ -9,61 +9,69 @@ import { NativeTestbed } from './native.js';
 import { optionsOf } from './plain-data.js';
 import { simulate, simulatedServers } from './simulations.js';
 
-/** How a testbed is started. */
+/** Options for starting a testbed. */
 export interface TestbedOptions {
-  /** Simulated seconds per second. Default 1. */
+  /** Simulated seconds per real second. Default: 1. */
   speed?: number | undefined;
-  /** Makes what is random repeatable. Default 0. */
+  /** Seed for the simulator's random numbers, which makes runs repeatable. Default: 0. */
   seed?: number | undefined;
-  /** Starts with the simulated clock standing still. */
+  /** Start with the simulated clock paused. */
   paused?: boolean | undefined;
-  /** The port on 127.0.0.1; 0, the default, takes a free one. */
+  /** The port to listen on at 127.0.0.1. Default: 0, which selects a free port. */
   port?: number | undefined;
-  /** The simulated time at the start. Default now. */
+  /** Initial simulated time. Default: now. */
   startTime?: Date | undefined;
-  /** Serves HTTPS with a certificate of its own authority, see {@link Testbed.caPem}. */
+  /** Serve HTTPS, with a certificate signed by the testbed's own CA. See {@link Testbed.caPem}. */
   tls?: boolean | undefined;
-  /** Repairs the machines that fail in the recorded region. */
+  /**
+   * Make every machine work. By default, the machines that failed in the recorded MAAS region also fail in the
+   * simulator.
+   */
   healthy?: boolean | undefined;
   /**
-   * Lets clients made without `url`, before or after this, reach these servers, in their time, until they stop: for programs that
-   * know nothing of simulations. `process.env` has `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT` then, and
-   * `PALETTE_MAAS_SIMULATED_CLOCK`, which leads programs that are started here to the clock; with `tls`, also `SSL_CERT_FILE`.
+   * Point every client that has no explicit `url` to this testbed and its simulated clock, until the testbed stops.
+   *
+   * Use it to test code without modifying it. It also affects clients that already exist. It sets these variables in
+   * `process.env`:
+   *
+   * - `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
+   * - `PALETTE_MAAS_SIMULATED_CLOCK`, which shares the simulated clock with child processes.
+   * - `SSL_CERT_FILE`, if `tls` is set.
    */
   environment?: boolean;
 }
 
-/** An order for a fault: where, what, how often. */
+/** A fault to inject: which requests it affects, what happens to them, and how often. */
 export interface Fault {
-  /** The HTTP method; `*` for any. */
+  /** The HTTP method to match, or `*` for any method. */
   method: string;
-  /** The path; `*` stands for any characters, slashes included. */
+  /** The request path to match. `*` matches any characters, including slashes. */
   path: string;
-  /** What happens. */
+  /** The type of fault to inject. */
   kind: 'refuse' | 'reset_after_headers' | 'delay' | 'status' | 'cut' | 'garbage' | 'content_type' | 'trouble';
-  /** Only requests of this MAAS operation. */
+  /** Match only requests for this MAAS operation (the `op` parameter). */
   op?: string | undefined;
-  /** How many matching requests pass untouched first. */
+  /** Number of matching requests to let through before the fault starts. */
   skip?: number | undefined;
-  /** How many times it happens; unlimited if absent. */
+  /** Maximum number of requests to affect. Default: unlimited. */
   count?: number | undefined;
-  /** How likely a matching request meets it, from 0 to 1. */
+  /** Probability that a matching request is affected, from 0 to 1. */
   probability?: number | undefined;
-  /** Whether the server does what was asked although its answer is lost or replaced. */
+  /** Whether the server still processes the request, even though its response is lost or replaced. */
   deed_done?: boolean | undefined;
-  /** Of a `delay`: milliseconds of wall time. */
+  /** The length of a `delay` fault, in milliseconds of real time. */
   ms?: number | undefined;
-  /** Of a `status`: the HTTP status. */
+  /** The HTTP status code that a `status` fault returns. */
   status?: number | undefined;
-  /** Of a `status`: seconds for a `Retry-After` header. */
+  /** The `Retry-After` header that a `status` fault returns, in seconds. */
   retry_after?: number | undefined;
-  /** Of a `status`: the text of the body. */
+  /** The response body that a `status` fault returns. */
   body?: string | undefined;
-  /** Of a `cut`: how many bytes of the body are still sent. */
+  /** Number of body bytes that a `cut` fault sends before it truncates the response. */
   bytes?: number | undefined;
-  /** Of a `content_type`: the value of the header. */
+  /** The `Content-Type` header that a `content_type` fault returns. */
   value?: string | undefined;
-  /** Of a `trouble`: what goes wrong in Palette with the cluster or the gateway that the request is about. */
+  /** The Palette failure that a `trouble` fault causes in the cluster or gateway that the request targets. */
   trouble?:
     | 'stuck_deletion'
     | 'failed_deployments'
@@ -72,11 +80,11 @@ export interface Fault {
     | 'expired_credentials'
     | 'gateway_down'
     | 'gateway_restarting';
-  /** Of a `trouble`: how many seconds of simulated time it lasts; without an end if absent. */
+  /** The duration of a `trouble` fault, in simulated seconds. Default: unlimited. */
   seconds?: number | undefined;
 }
 
-/** One request that came, without credentials. */
+/** A request that the simulator received, with credentials removed. */
 export interface SeenRequest {
   id: number;
   /** Wall time of arrival, in milliseconds since the epoch. */
@@ -88,15 +96,15 @@ export interface SeenRequest {
   query: string;
   headers: [string, string][];
   body: string;
-  /** `null` while the answer is being made and when none was given. */
+  /** The HTTP status of the response. `null` if the request is still in progress or got no response. */
   status: number | null;
   /** The kind of fault that was applied. */
   fault: string | null;
-  /** The host name of the machine whose running system lost its power by this request. */
+  /** The hostname of the running machine that this request powered off without a shutdown, if any. */
   power_cut: string | null;
 }
 
-/** Something that a test left behind. */
+/** A resource that a test created or allocated and did not clean up. */
 export interface Leftover {
   kind: string;
   id: string;
@@ -104,29 +112,29 @@ export interface Leftover {
   detail: string;
 }
 
-/** A physical disk of a machine, and what became of its content. */
+/** A physical disk of a simulated machine, and whether its data was wiped. */
 export interface Disk {
-  /** The name that the machine's system gives it, such as `sda`. */
+  /** The device name, such as `sda`. */
   name: string;
   /** The serial number; empty if it has none. */
   serial: string;
-  /** Its size in bytes. */
+  /** The disk size in bytes. */
   size: number;
-  /** Whether MAAS has an entry for it. One that was deleted comes back when the machine is commissioned. */
+  /** Whether MAAS has a record of the disk. A disk deleted from MAAS reappears when the machine is commissioned. */
   known: boolean;
-  /** Whether the content is still there that it had at the start, or when {@link Testbed.fillDisks} was last called. */
+  /** Whether the disk's data is intact since the testbed started, or since the last {@link Testbed.fillDisks}. */
   survived: boolean;
-  /** What ended the content first: `deployment of ubuntu/jammy`, `disk erasing` or `test fio`. */
+  /** The action that first wiped the disk, such as `deployment of ubuntu/jammy`, `disk erasing` or `test fio`. */
   wiped_by: string | null;
-  /** When that was: simulated time, in milliseconds since the epoch. */
+  /** The simulated time at which the disk was wiped, in milliseconds since the epoch. */
   wiped_at_ms: number | null;
 }
 
-/** Somebody who can log in to the simulated Palette. */
+/** A user account in the simulated Palette. */
 export interface PaletteUser {
   /** `Tenant Admin`, `Project Admin`, `Project Editor` or `Project Viewer`. */
   role: string;
-  /** The address to log in with. */
+  /** The email address to log in with. */
   email: string;
   password: string;
   /** An API key of this user. */
@@ -155,28 +163,28 @@ export class SimulatedClock {
     this.native = native;
   }
 
-  /** The simulated time. */
+  /** Returns the current simulated time. */
   now(): Date {
     return new Date(this.native.now());
   }
 
-  /** Lets this many milliseconds of simulated time pass at once; everything due in them happens. */
+  /** Advances the clock by the given number of milliseconds, and runs all events that become due. */
   async advance(milliseconds: number, options?: CallOptions): Promise<void> {
     await call((...parts) => this.native.call('clock.advance', ...parts), { ms: milliseconds }, options);
   }
 
-  /** Stops the simulated clock. */
+  /** Pauses the simulated clock. */
   pause(): void {
     this.native.pause();
   }
 
-  /** Lets the simulated clock go on. */
+  /** Resumes the simulated clock after a pause. */
   resume(): void {
     this.native.resume();
   }
 }
 
-/** @internal The clock of the server that the environment names, if that is one of this program's testbeds. */
+/** @internal Returns the simulated clock if the environment points to a testbed in this process. */
 export function clockOfEnvironment(api: 'maas' | 'palette'): SimulatedClock | undefined {
   const servers = simulatedServers();
   if (!(servers instanceof Testbed)) return undefined;
@@ -184,29 +192,45 @@ export function clockOfEnvironment(api: 'maas' | 'palette'): SimulatedClock | un
   return (api === 'maas' ? MAAS_URL === servers.maasUrl : PALETTE_URL === servers.paletteUrl) ? servers.clock : undefined;
 }
 
-/** Running simulated servers. `await using` or {@link Testbed.stop} ends them. */
+/**
+ * Simulated MAAS and Palette servers for tests, running on loopback.
+ *
+ * Create a testbed with {@link start}. Stop it with {@link Testbed.stop} or `await using`. Pass its `clock` to your
+ * clients, so that a deployment takes seconds. You can inject faults, inspect the request history and check for
+ * leftover resources.
+ *
+ * ```ts
+ * import { maas, testbed } from 'palette-maas';
+ *
+ * const bed = await testbed.start({ speed: 1000, healthy: true });
+ * const client = new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock });
+ * await client.machines.allocate();
+ * console.log(await bed.leftovers()); // Lists the allocated machine.
+ * await bed.stop();
+ * ```
+ */
 export class Testbed implements AsyncDisposable {
   /** @internal */
   readonly native: NativeTestbed;
-  /** The clock; give it to clients, so that they wait in simulated time. */
+  /** The simulated clock. Pass it to your clients so that they wait in simulated time. */
   readonly clock: SimulatedClock;
   /** The URL of the simulated MAAS region. */
   readonly maasUrl: string;
-  /** The administrator's API key. */
+  /** The MAAS API key of the `admin` user. */
   readonly maasApiKey: string;
-  /** The API key of `user1`, who is no administrator. */
+  /** The MAAS API key of `user1`, a non-admin user. */
   readonly maasUserApiKey: string;
-  /** The URL of the simulated Palette. */
+  /** The URL of the simulated Palette API. */
   readonly paletteUrl: string;
-  /** The key that goes into Palette's header `ApiKey`. */
+  /** The Palette API key, which is sent in the `ApiKey` header. */
   readonly paletteApiKey: string;
-  /** Everybody who can log in to Palette: one user for each role. */
+  /** The simulated Palette users, one per role. */
   readonly paletteUsers: PaletteUser[];
-  /** The uid of Palette's one project, `Default`. */
+  /** The UID of the simulated Palette project, `Default`. */
   readonly paletteProjectUid: string;
-  /** The uid of Palette's one private cloud gateway. */
+  /** The UID of the simulated private cloud gateway. */
   readonly paletteGatewayUid: string;
-  /** The certificate of the testbed's own authority in PEM, if it serves HTTPS. */
+  /** The testbed's CA certificate in PEM format, if the testbed serves HTTPS. */
   readonly caPem: string | null;
   #leaveEnvironment: (() => void) | undefined;
 
@@ -232,25 +256,29 @@ export class Testbed implements AsyncDisposable {
   }
 
   /**
-   * Orders a fault for requests to come and returns its number. A `trouble` strikes the cluster or the gateway that the request names or
-   * creates: an order for `POST /v1/spectroclusters/maas` strikes the next new cluster.
+   * Injects a fault into future matching requests, and returns the fault's ID.
+   *
+   * A `trouble` fault affects the cluster or gateway that the request names or creates. For example, a fault on `POST
+   * /v1/spectroclusters/maas` affects the next new cluster.
    */
   async orderFault(fault: Fault, options?: CallOptions): Promise<number> {
     return (await this.#call('fault.order', fault, options)) as number;
   }
 
-  /** Cancels all faults. */
+  /** Removes all injected faults. */
   async clearFaults(options?: CallOptions): Promise<void> {
     await this.#call('fault.clear', {}, options);
   }
 
-  /** Lets the next deployment of the machine with this host name fail, with this reason. */
+  /** Makes the machine's next deployment fail with the given reason. */
   async failNextDeploy(hostname: string, reason: string, options?: CallOptions): Promise<void> {
     await this.#call('machine.fail_next_deploy', { hostname, reason }, options);
   }
 
   /**
-   * Lets a testing script fail on the machine with this host name: so many `times`, or until `passTests`. `output` is what it prints.
+   * Makes a MAAS testing script fail on the machine and print `output`.
+   *
+   * The script fails `times` times, or until you call {@link Testbed.passTests}.
    */
   async failTest(
     hostname: string,
@@ -261,55 +289,56 @@ export class Testbed implements AsyncDisposable {
     await this.#call('machine.fail_test', { hostname, script, ...optionsOf(how) }, options);
   }
 
-  /** Lets all tests of the machine with this host name pass again. */
+  /** Makes all testing scripts pass again on the machine. */
   async passTests(hostname: string, options?: CallOptions): Promise<void> {
     await this.#call('machine.pass_tests', { hostname }, options);
   }
 
-  /** Lets all further deployments of the machine with this host name last so many simulated milliseconds. */
+  /** Sets the duration of the machine's future deployments, in simulated milliseconds. */
   async slowDeploy(hostname: string, milliseconds: number, options?: CallOptions): Promise<void> {
     await this.#call('machine.slow_deploy', { hostname, milliseconds }, options);
   }
 
-  /** Lets the system of the machine with this host name take so many simulated milliseconds to start, whenever it is switched on from now on. */
+  /** Sets how long the machine takes to boot after each power-on, in simulated milliseconds. */
   async slowStart(hostname: string, milliseconds: number, options?: CallOptions): Promise<void> {
     await this.#call('machine.slow_start', { hostname, milliseconds }, options);
   }
 
-  /** Shuts the system of the machine with this host name down from inside, as `ssh … poweroff` does. */
+  /** Shuts the machine down from its operating system, as `ssh … poweroff` would. */
   async shutDown(hostname: string, options?: CallOptions): Promise<void> {
     await this.#call('machine.shut_down', { hostname }, options);
   }
 
-  /** Has Palette offer an upgrade of the gateway, as after a new release. */
+  /** Makes Palette offer a gateway upgrade, as it does after a new Palette release. */
   async offerGatewayUpgrade(options?: CallOptions): Promise<void> {
     await this.#call('gateway.offer_upgrade', {}, options);
   }
 
-  /** The requests that came, oldest first. */
+  /** Returns the requests that the servers received, oldest first. */
   async history(options?: CallOptions): Promise<SeenRequest[]> {
     return (await this.#call('history', {}, options)) as SeenRequest[];
   }
 
-  /** Puts everything back as it was at the start. */
+  /** Resets the simulator to its initial state. */
   async reset(options?: CallOptions): Promise<void> {
     await this.#call('reset', {}, options);
   }
 
-  /** What was not there at the start and is still there. */
+  /** Lists the resources that were created or allocated since the start and have not been cleaned up. */
   async leftovers(options?: CallOptions): Promise<Leftover[]> {
     return (await this.#call('leftovers', {}, options)) as Leftover[];
   }
 
   /**
-   * The physical disks of the machine with this host name, those included that were deleted from MAAS. MAAS clears all disks that it
-   * knows when it installs a system to disk, and erases all that there are for a release.
+   * Returns the machine's physical disks, including disks that were deleted from MAAS.
+   *
+   * Deploying to disk clears every disk that MAAS knows. Erasing on release clears every physical disk.
    */
   async disks(hostname: string, options?: CallOptions): Promise<Disk[]> {
     return (await this.#call('machine.disks', { hostname }, options)) as Disk[];
   }
 
-  /** Writes new data onto all disks of the machine with this host name: {@link Testbed.disks} says from now on whether these survive. */
+  /** Writes new data to all of the machine's disks. {@link Testbed.disks} then reports whether this data survives. */
   async fillDisks(hostname: string, options?: CallOptions): Promise<void> {
     await this.#call('machine.fill_disks', { hostname }, options);
   }
@@ -330,7 +359,7 @@ export class Testbed implements AsyncDisposable {
   }
 }
 
-/** Starts simulated servers. */
+/** Starts the simulated MAAS and Palette servers on loopback. */
 export async function start(options: TestbedOptions = {}): Promise<Testbed> {
   // Without it the program under test goes on to reach the servers of the environment.
   const given = optionsOf(options);
@@ -346,24 +375,27 @@ export async function start(options: TestbedOptions = {}): Promise<Testbed> {
   return testbed;
 }
 
-/** What test runners call `before` and `after`, or `beforeAll` and `afterAll`. */
+/** The setup and teardown functions of a test runner: `before` and `after`, or `beforeAll` and `afterAll`. */
 export interface Hooks {
   before?: ((start: () => Promise<void>) => unknown) | undefined;
   after?: ((stop: () => Promise<void>) => unknown) | undefined;
   beforeAll?: ((start: () => Promise<void>) => unknown) | undefined;
   afterAll?: ((stop: () => Promise<void>) => unknown) | undefined;
-  /** With it, everything is put back before each test. */
+  /** If provided, the simulator is reset before each test. */
   beforeEach?: ((reset: () => Promise<void>) => unknown) | undefined;
 }
 
 /**
- * Simulated servers for the tests of a file or of a `describe` block, which clients made without `url` reach. The function
- * that is returned gives the testbed to the tests. An hour takes four seconds, unless `options` say otherwise.
+ * Runs a testbed for the tests in a file or a `describe` block.
+ *
+ * Clients without an explicit `url` connect to it. Call the returned function inside a test to get the testbed. By
+ * default, a simulated hour takes about four seconds.
  *
  * ```ts
- * import { after, before, beforeEach, test } from 'node:test'; // or { afterAll, beforeAll, … } from 'vitest' or '@jest/globals'
+ * // With vitest or @jest/globals, import and pass beforeAll and afterAll instead.
+ * import { after, before, beforeEach, test } from 'node:test';
  * const bed = useTestbed({ after, before, beforeEach });
- * test('nothing stays behind', async () => {
+ * test('releases every machine', async () => {
  *   await myProgram();
  *   assert.deepEqual(await bed().leftovers(), []);
  * });

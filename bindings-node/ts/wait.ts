@@ -1,29 +1,29 @@
-/** Waiting and its progress. */
+/** Options and progress reports for calls that wait for a state. */
 
 import type { CallOptions } from './call.js';
 
-/** One look of a waiter. */
+/** A progress report, sent after each poll while a call waits for a state. */
 export interface WaitProgress {
-  /** What is waited for. */
+  /** A description of what the call is waiting for. */
   subject: string;
-  /** The state that was seen, or the error of a look that failed and will be repeated. */
+  /** The observed state, or the error message if this poll failed and will be retried. */
   state: string;
-  /** Whether the state differs from that of the poll before. */
+  /** Whether the state has changed since the previous poll. */
   changed: boolean;
-  /** Polls so far. */
+  /** Number of polls so far, including this poll. */
   looks: number;
-  /** Time since waiting began, in milliseconds of the waiter's clock. */
+  /** Milliseconds since the wait started, measured on the client's clock. */
   elapsed_ms: number;
 }
 
 /** How long and how often to poll. Times are milliseconds of the client's clock. */
 export interface WaitOptions extends Pick<CallOptions, 'signal'> {
-  /** The longest wait; 0 polls once. Default one hour. */
+  /** Maximum time to wait. 0 polls once. Default: one hour. */
   timeoutMs?: number | undefined;
-  /** The delay after the first poll; it grows by half after each poll without a change. Default 5 000. */
+  /** The delay after the first poll. It grows by 50% after each poll that finds no change. Default: 5,000. */
   minDelayMs?: number | undefined;
-  /** The longest delay between polls. Default 30 000. */
+  /** Maximum delay between polls. Default: 30,000. */
   maxDelayMs?: number | undefined;
-  /** Is called after each poll. What it throws ends the wait. */
+  /** Called after each poll. If it throws, the wait ends with that error. */
   onProgress?: ((progress: WaitProgress) => void) | undefined;
 }

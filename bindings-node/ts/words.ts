@@ -1,4 +1,4 @@
-/** Values that are plain objects and print as what they say. */
+/** Adds readable text output to plain result objects. */
 
 import { inspect } from 'node:util';
 
@@ -7,8 +7,10 @@ import { worded } from './lifecycle-types.js';
 import { inWords } from './native.js';
 
 /**
- * @internal Lets `console.log`, `String` and templates print a value, and what lies within it, as Rust does: a plan as its
- * table. It stays a plain object: nothing enumerable is added, and `console.dir` shows its fields.
+ * @internal Makes `console.log`, `String` and template literals format a value and its contents as Rust does.
+ *
+ * For example, a plan prints as a table. The value stays a plain object: no enumerable property is added, and
+ * `console.dir` shows its fields.
  */
 export function inWordsToo<T>(kind: string, value: T): T {
   const type = worded[kind];

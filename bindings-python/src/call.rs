@@ -1,8 +1,8 @@
-//! Carrying a call out, for a caller that blocks and for one that awaits.
+//! Runs a call for a blocking or an asyncio caller.
 //!
-//! In both the Rust future runs on the runtime's threads and everything that touches the caller's Python objects is
-//! posted back to the caller: into its waiting thread, or into its event loop. So a callback may call the client again,
-//! its exception ends the call, and Ctrl-C is heard.
+//! In both cases the Rust future runs on the runtime's threads. Work that touches the caller's Python objects is posted
+//! back to the caller's thread or event loop. As a result, a callback can call the client again, an exception in a
+//! callback ends the call, and Ctrl-C works.
 
 use std::{
     sync::{
@@ -24,14 +24,14 @@ use crate::{
     runtime::{runtime, visit_python},
 };
 
-/// How soon a blocked call hears Ctrl-C.
+/// How often a blocking call checks for Ctrl-C.
 const SIGNAL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Something to do where the caller is. What it gives has to be awaited before anything else is done.
+/// Work to run on the caller's thread or event loop. If it returns an awaitable, that is awaited before the next job.
 type Job = Box<dyn FnOnce(Python<'_>) -> PyResult<Option<Py<PyAny>>> + Send>;
 type Post = dyn Fn(Job) + Send + Sync;
 
-/// Where a call tells how it gets on. It does nothing until the call begins.
+/// The channel through which a call reports progress. It is inactive until the call starts.
 #[derive(Clone, Default)]
 pub(crate) struct Progress(Arc<Mutex<Option<Arc<Post>>>>);
 
@@ -45,7 +45,7 @@ impl Progress {
         }));
     }
 
-    /// Runs the job where the caller is. What it raises ends the call.
+    /// Runs the job on the caller's thread or event loop. An exception from the job ends the call.
     pub(crate) fn post(&self, job: impl FnOnce(Python<'_>) -> PyResult<()> + Send + 'static) {
         self.post_job(Box::new(move |py| job(py).map(|()| None)));
     }
@@ -66,19 +66,19 @@ impl Progress {
     }
 }
 
-/// One look of a waiter, told as it happens.
+/// A progress report, sent after each poll while a call waits for a state.
 #[pyclass(frozen, eq, get_all, module = "palette_maas")]
 #[derive(PartialEq)]
 pub(crate) struct WaitProgress {
-    /// What is waited for.
+    /// A description of what the call is waiting for.
     subject: String,
-    /// The state that was seen, or the error of a look that failed and will be repeated.
+    /// The observed state, or the error message if this poll failed and will be retried.
     state: String,
-    /// Whether the state differs from the look before.
+    /// Whether the state has changed since the previous poll.
     changed: bool,
-    /// Looks so far, this one included.
+    /// Number of polls so far, including this poll.
     looks: u32,
-    /// Seconds since waiting began, on the waiter's clock.
+    /// Seconds since the wait started, measured on the client's clock.
     elapsed: f64,
 }
 
@@ -104,13 +104,13 @@ impl WaitProgress {
     }
 }
 
-/// A result on its way to Python: converted where the caller is.
+/// A deferred conversion of a result to Python, which runs on the caller's thread.
 pub(crate) type Answer = Box<dyn FnOnce(Python<'_>) -> PyResult<Py<PyAny>> + Send>;
 
-/// Ends a call and says what it has changed by then; nothing if that is nothing.
+/// Interrupts a call, and returns an error that describes the changes it has made, if any.
 type Interrupt = Box<dyn Fn() -> Option<Error> + Send + Sync>;
 
-/// A call that has not begun.
+/// A call that is ready to run but has not started.
 pub(crate) struct Prepared {
     future: BoxFuture<'static, Result<Answer, Error>>,
     progress: Progress,
@@ -118,7 +118,7 @@ pub(crate) struct Prepared {
 }
 
 impl Prepared {
-    /// A call that also tells the logger of this name what it traces, and Python of its warnings.
+    /// Prepares a call that forwards its traces to the named Python logger and its warnings to `warnings`.
     pub(crate) fn logged<T, F>(
         py: Python<'_>,
         logger: &str,
@@ -138,7 +138,7 @@ impl Prepared {
         })
     }
 
-    /// The same call, which notes in `changes` what it changes. Whoever ends it before its answer is told what `interrupted` says of that.
+    /// Tracks the call's changes in `changes`. If the call is interrupted, `interrupted` describes them to the caller.
     pub(crate) fn noting(
         self,
         changes: ChangeLog,
@@ -175,7 +175,7 @@ impl Prepared {
         }
     }
 
-    /// Carries it out and waits, with the interpreter released.
+    /// Runs the call and blocks until it finishes, with the GIL released.
     pub(crate) fn block(self, py: Python<'_>) -> PyResult<Py<PyAny>> {
         let (sender, jobs) = channel::<Job>();
         let jobs = Mutex::new(jobs);
@@ -232,8 +232,10 @@ impl Prepared {
         }
     }
 
-    /// A coroutine that carries it out when awaited. What `pyo3-async-runtimes` makes is none (`create_task` refuses it), begins before
-    /// anything awaits it, and keeps a runtime that a forked child cannot replace.
+    /// Returns a coroutine that runs the call when awaited.
+    ///
+    /// `pyo3-async-runtimes` is not used for three reasons. `create_task` rejects its futures, they start before they
+    /// are awaited, and a forked child cannot replace its runtime.
     pub(crate) fn coroutine(self, py: Python<'_>) -> PyResult<Py<PyAny>> {
         static DRIVE: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
         let drive = DRIVE.import(py, "palette_maas._coroutine", "drive")?;
@@ -246,14 +248,14 @@ impl Prepared {
     }
 }
 
-/// A coroutine with nothing to wait for.
+/// A coroutine that returns `value` immediately.
 pub(crate) fn done(py: Python<'_>, value: Py<PyAny>) -> PyResult<Py<PyAny>> {
     static DONE: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
     let done = DONE.import(py, "palette_maas._coroutine", "done")?;
     Ok(done.call1((value,))?.unbind())
 }
 
-/// A blocking call has no event loop.
+/// Builds the error for a callback that returns an awaitable during a blocking call, which has no event loop.
 fn cannot_await(py: Python<'_>, awaitable: &Py<PyAny>) -> PyErr {
     // Otherwise Python would complain, too, that it was never awaited.
     let _ = awaitable.call_method0(py, "close");
@@ -282,7 +284,7 @@ fn answer(py: Python<'_>, ended: Result<Answer, Error>) -> PyResult<Py<PyAny>> {
     }
 }
 
-/// The call, whose warnings become Python's, raised where the caller is. A program that makes errors of them ends the call.
+/// Forwards the call's warnings to Python on the caller's thread. If warnings are configured as errors, the call ends.
 fn warned<T: Send + 'static>(
     progress: &Progress,
     call: BoxFuture<'static, T>,
@@ -300,7 +302,7 @@ fn warned<T: Send + 'static>(
     Box::pin(warning::heard(tell, call))
 }
 
-/// Adds what a call may have left behind to the exception that ended it.
+/// Adds a note about an interrupted call's possible side effects to the exception that interrupted it.
 fn explain(py: Python<'_>, error: &PyErr, left: &str) -> PyResult<()> {
     static EXPLAIN: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
     let explain = EXPLAIN.import(py, "palette_maas._interrupted", "explain")?;
@@ -316,7 +318,7 @@ impl Drop for AbortOnDrop {
     }
 }
 
-/// A call between a coroutine and the runtime; `palette_maas/_coroutine.py` drives it.
+/// Connects a Python coroutine to a call on the Rust runtime. `palette_maas/_coroutine.py` drives it.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct AwaitedCall {
     prepared: Mutex<Option<Prepared>>,
@@ -324,7 +326,7 @@ pub(crate) struct AwaitedCall {
     interrupt: OnceLock<Interrupt>,
 }
 
-/// Something to run in the event loop.
+/// A job to run in the caller's event loop.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct AwaitedJob(Mutex<Option<Job>>);
 
@@ -338,7 +340,7 @@ impl AwaitedJob {
 
 #[pymethods]
 impl AwaitedCall {
-    /// Begins; `post(job)` runs a job in the event loop, `settle(value)` ends the waiting.
+    /// Starts the call. `post(job)` schedules a job in the event loop, and `settle(value)` delivers the result.
     fn start(&self, post: Py<PyAny>, settle: Py<PyAny>) -> PyResult<()> {
         let Some(prepared) = self
             .prepared
@@ -370,13 +372,13 @@ impl AwaitedCall {
         Ok(())
     }
 
-    /// Lets the call change nothing more and says what it may have left behind; nothing if that is nothing.
+    /// Stops the call from making further changes, and describes any resources that it may have left behind.
     fn interrupt(&self) -> Option<String> {
         let left = self.interrupt.get().and_then(|interrupt| interrupt());
         left.map(|left| left.to_string())
     }
 
-    /// Gives up.
+    /// Cancels the call.
     fn cancel(&self) {
         if let Some(task) = self
             .task

@@ -1,4 +1,4 @@
-//! One native client for all APIs: every call goes through `invoke`, by its name.
+//! The native client for both MAAS and Palette. `invoke` dispatches every call by name.
 
 use std::{pin::pin, sync::Arc};
 
@@ -38,7 +38,7 @@ pub(crate) enum Server {
     Palette(palette_client::Client),
 }
 
-/// Does the same with the client of either API.
+/// Evaluates an expression with the inner client, whether it is a MAAS or a Palette client.
 macro_rules! either {
     ($server:expr, $client:ident => $done:expr) => {
         match $server {
@@ -48,7 +48,7 @@ macro_rules! either {
     };
 }
 
-/// The same, for what gives such a client again.
+/// Like `either!`, for an expression that returns a new client of the same type.
 macro_rules! changed {
     ($server:expr, $client:ident => $done:expr) => {
         match $server {
@@ -58,13 +58,13 @@ macro_rules! changed {
     };
 }
 
-/// The connection to one server. Its calls block, or are coroutines if it is `awaited`.
+/// A connection to a MAAS or Palette server. Calls block, or return coroutines if `awaited` is set.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Client {
     server: Connected<Server>,
     is_maas: bool,
     awaited: bool,
-    /// Shared by all that stem from one client: whether it was closed.
+    /// Whether the client is closed. Shared with all clients derived from this client.
     closed: Arc<watch::Sender<bool>>,
 }
 
@@ -78,7 +78,7 @@ impl Client {
         }
     }
 
-    /// Another view of the same server, closed with this one.
+    /// Creates a derived client for the same server. Closing either client closes both.
     fn view(&self, server: Server) -> Self {
         Self {
             closed: Arc::clone(&self.closed),
@@ -107,7 +107,8 @@ impl Client {
         })
     }
 
-    /// Begins the call of this class and function, or makes a coroutine of it. `call` notes in its log what it changes.
+    /// Runs the named API method, or returns a coroutine for it. `call` records its changes in the log that it
+    /// receives.
     pub(crate) fn carry_out<T, F>(
         &self,
         py: Python<'_>,
@@ -148,7 +149,8 @@ impl Client {
 }
 
 impl Client {
-    /// The call, which ends when the client is closed. A single request still gets its answer; what waits, watches or goes on with the next request does not.
+    /// Cancels the call when the client is closed. A single request still completes; waits, watches and multi-request
+    /// calls stop.
     fn until_closed<T, C, I>(
         &self,
         name: &str,
@@ -180,7 +182,7 @@ impl Client {
     }
 }
 
-/// Whether the call is done once its first request is answered. Lists in pages, which have no name here, are not.
+/// Whether the call consists of a single request. Paginated lists, which have no name here, do not.
 fn is_one_request<A: Api>(name: &str) -> bool {
     match find::<A>(name) {
         Ok((_, entry)) => entry.by_hand.is_none(),
@@ -188,7 +190,7 @@ fn is_one_request<A: Api>(name: &str) -> bool {
     }
 }
 
-/// An answer on its way to Python, with its type.
+/// A response and its type, before conversion to Python.
 struct Answered(Type, Answer);
 
 impl IntoPython for Answered {
@@ -240,7 +242,7 @@ fn settings(
     Ok((settings, clock))
 }
 
-/// Without a key, a log-in comes first.
+/// Reads the URL and API key arguments. A client without a key must log in first.
 fn url_and_key(
     url: &Bound<'_, PyAny>,
     key: &Bound<'_, PyAny>,
@@ -252,10 +254,10 @@ fn url_and_key(
     Ok((text("url", url)?, key))
 }
 
-/// Where Python's `requests` looks for authorities; `SSL_CERT_FILE`, which most programs know, counts anyway.
+/// The CA bundle variables that Python's `requests` reads. The standard `SSL_CERT_FILE` is always honored too.
 const CA_VARIABLES: &[&str] = &["REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"];
 
-/// What both builders have.
+/// Applies the settings that the MAAS and Palette client builders share.
 macro_rules! build {
     ($builder:expr, $settings:expr, $clock:expr) => {{
         let mut builder = $builder
@@ -271,7 +273,7 @@ macro_rules! build {
 
 #[pymethods]
 impl Client {
-    /// A client of MAAS; without URL and key, the one that the environment describes.
+    /// Creates a MAAS client. Without a URL and API key, reads them from the environment.
     #[staticmethod]
     #[pyo3(signature = (server, settings, clock, awaited))]
     fn maas(
@@ -296,7 +298,7 @@ impl Client {
         Ok(Self::open(Server::Maas(client), awaited))
     }
 
-    /// A client of Palette; without URL and key, the one that the environment describes.
+    /// Creates a Palette client. Without a URL and API key, reads them from the environment.
     #[staticmethod]
     #[pyo3(signature = (server, settings, clock, awaited, project))]
     fn palette(
@@ -330,13 +332,13 @@ impl Client {
         Ok(Self::open(Server::Palette(client), awaited))
     }
 
-    /// The base of the API.
+    /// The base URL of the API.
     #[getter]
     fn base_url(&self) -> PyResult<String> {
         Ok(either!(self.server()?, client => client.base_url().to_string()))
     }
 
-    /// Makes the call of this class and function.
+    /// Calls an API method by name, such as `MachineHandle.deploy`.
     #[pyo3(signature = (name, arguments, timeout=None, on_progress=None))]
     fn invoke(
         &self,
@@ -374,13 +376,13 @@ impl Client {
         })
     }
 
-    /// The same client for the calls of one handle: it looks the handle's name up once.
+    /// Returns a copy of the client for one handle, which resolves the handle's name only once.
     fn for_handle(&self) -> PyResult<Self> {
         let server = changed!(self.server()?, client => client.for_handle());
         Ok(self.view(server))
     }
 
-    /// The key by which a class of calls names its object, out of what was given for it: the key itself, or such an object.
+    /// Extracts a handle's key from an argument, which is either the key itself or the object that has the key.
     fn key(&self, definition: &str, name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
         let given = argument(value, name)?;
         if !matches!(
@@ -402,7 +404,7 @@ impl Client {
         }
     }
 
-    /// How a call is written that this class does not have, if another one of the same noun has it.
+    /// Suggests the correct call if a related class, rather than this class, has the method.
     fn elsewhere(&self, class: &str, function: &str) -> Option<String> {
         match self.is_maas {
             true => elsewhere::of_class::<maas_client::Client>(class, function),
@@ -410,7 +412,7 @@ impl Client {
         }
     }
 
-    /// Begins a list that comes in pages.
+    /// Starts iterating over a paginated list.
     #[pyo3(signature = (name, arguments, timeout=None))]
     fn pages(
         slf: &Bound<'_, Self>,
@@ -452,7 +454,7 @@ impl Client {
         ))
     }
 
-    /// Any call of the API.
+    /// Sends a raw request to any API endpoint.
     fn call(
         &self,
         py: Python<'_>,
@@ -502,14 +504,14 @@ impl Client {
         }
     }
 
-    /// The same client, which also tells the heads of all answers.
+    /// Returns a client that records the status and headers of each response in `log`.
     fn with_response_log(&self, log: &Bound<'_, ResponseLog>) -> PyResult<Self> {
         let log = &log.get().0;
         let server = changed!(self.server()?, client => client.with_response_log(log.clone()));
         Ok(self.view(server))
     }
 
-    /// Palette's client of another project, or of the tenant.
+    /// Returns a Palette client scoped to a project, or to the tenant if no project is given.
     fn scoped(&self, project: Option<&Bound<'_, PyAny>>) -> PyResult<Self> {
         let project = project.map(|name| text("project", name)).transpose()?;
         let server = match (self.server()?, project) {
@@ -520,14 +522,14 @@ impl Client {
         Ok(self.view(server))
     }
 
-    /// Lets go of the connections.
+    /// Closes the client's connections.
     fn close(&self) {
         self.closed.send_replace(true);
         self.server.take();
     }
 }
 
-/// What a call of any kind sends to Palette.
+/// The query and body of a raw Palette request.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct JsonCall {

@@ -1,4 +1,4 @@
-//! Plain values between Python and Rust.
+//! Converts plain values between Python and Rust.
 
 use std::time::Duration;
 
@@ -18,9 +18,9 @@ use serde_json::{Map, Value, json};
 
 use crate::{error::raise, model::Model, secret::Secret};
 
-/// What can be handed to Python.
+/// A value that can be converted to a Python object.
 pub(crate) trait IntoPython {
-    /// The Python object.
+    /// Converts the value to a Python object.
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>>;
 }
 
@@ -36,18 +36,17 @@ impl IntoPython for Value {
     }
 }
 
-/// A value as dicts, lists, strings and numbers.
+/// Converts a value to Python dicts, lists, strings and numbers.
 pub(crate) fn plain<'py, T: Serialize>(py: Python<'py>, value: &T) -> PyResult<Bound<'py, PyAny>> {
     Ok(pythonize::pythonize(py, value)?)
 }
 
-/// A moment as a datetime in UTC.
+/// Converts a timestamp to a UTC `datetime`.
 pub(crate) fn datetime(py: Python<'_>, time: Timestamp) -> PyResult<Bound<'_, PyAny>> {
     time.into_bound_py_any(py)
 }
 
-/// In the place of an argument: nothing is said. A condition that is left out lets everything through, a value that is
-/// left out is kept.
+/// A sentinel for an omitted argument. As a filter it matches everything; in an update it keeps the current value.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Unsaid(pub(crate) &'static str);
 
@@ -57,23 +56,23 @@ impl Unsaid {
         self.0
     }
 
-    /// There is one of each: copies and pickles lead to it.
+    /// Keeps each sentinel a singleton when it is copied or pickled.
     fn __reduce__(&self) -> &str {
         self.0
     }
 }
 
-/// How deep what a user gives may be nested; what contains itself is deeper than anything.
+/// Maximum nesting depth of user input. The limit also catches cyclic values.
 const DEEPEST: usize = 100;
 
-/// A value of Python as JSON: nothing is taken for what it is not, such as text for a boolean. `place` names it in errors.
+/// Converts a Python value to JSON without coercing types. `place` names the value in errors.
 ///
-/// Bytes are `{"base64": …}`, times text, lengths of time seconds.
+/// Bytes become `{"base64": …}`, timestamps become strings, and durations become seconds.
 pub(crate) fn plain_data(value: &Bound<'_, PyAny>, place: &str) -> PyResult<Value> {
     data(value, place, 0, Model::whole)
 }
 
-/// The same, with what `model` makes of models.
+/// Like `plain_data`, but converts models with the `model` function.
 fn data(
     value: &Bound<'_, PyAny>,
     place: &str,
@@ -191,12 +190,12 @@ pub(crate) fn type_name(value: &Bound<'_, PyAny>) -> String {
         .map_or_else(|_| "something else".to_owned(), |name| name.to_string())
 }
 
-/// What is given for one argument of a call, models as what refers to them.
+/// Converts one call argument to JSON, replacing models with references to them.
 pub(crate) fn argument(value: &Bound<'_, PyAny>, name: &str) -> PyResult<Value> {
     data(value, name, 0, Model::reference)
 }
 
-/// The same for all arguments by name.
+/// Converts all keyword arguments to JSON, as `argument` does.
 pub(crate) fn arguments(arguments: &Bound<'_, PyAny>) -> PyResult<Map<String, Value>> {
     match argument(arguments, "")? {
         Value::Object(arguments) => Ok(arguments),
@@ -204,7 +203,7 @@ pub(crate) fn arguments(arguments: &Bound<'_, PyAny>) -> PyResult<Map<String, Va
     }
 }
 
-/// Reads a value of Python, naming the place of what does not fit and the nearest name of what does not exist.
+/// Deserializes a Python value. Errors give the path of the invalid value, and suggest a name for an unknown field.
 pub(crate) fn from_python<T: DeserializeOwned>(
     root: &str,
     value: &Bound<'_, PyAny>,
@@ -213,7 +212,7 @@ pub(crate) fn from_python<T: DeserializeOwned>(
     from_value(root, plain_data(value, root)?, quoting).map_err(|error| raise(&error))
 }
 
-/// The same for what is plain already.
+/// Like `from_python`, for a value that is already JSON.
 pub(crate) fn from_value<T: DeserializeOwned>(
     root: &str,
     value: Value,
@@ -225,7 +224,7 @@ pub(crate) fn from_value<T: DeserializeOwned>(
     })
 }
 
-/// Reads text.
+/// Extracts a string argument.
 pub(crate) fn text(name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
     value.extract().map_err(|_| {
         raise(&Error::invalid_input(format!(
@@ -235,7 +234,7 @@ pub(crate) fn text(name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
     })
 }
 
-/// A time span: seconds or a timedelta.
+/// Extracts a duration argument, given in seconds or as a timedelta.
 pub(crate) fn seconds(name: &str, value: &Bound<'_, PyAny>) -> PyResult<Duration> {
     let seconds: f64 = if value.is_instance_of::<PyDelta>() {
         value.call_method0("total_seconds")?.extract()?

@@ -1,4 +1,4 @@
-//! The driver: clusters created, rolled and deleted, as operations that tell what happens.
+//! Bindings for the driver, which creates, updates and deletes clusters and reports progress events.
 
 use std::{pin::pin, sync::Arc};
 
@@ -22,10 +22,10 @@ use crate::{
     secret::Secret,
 };
 
-/// Who hears what the calls of an operation say.
+/// The Python logger for the API calls that an operation makes.
 const LOGGER: &str = "palette_maas.driver";
 
-/// An answer that is JSON text.
+/// A result in JSON text.
 struct Json(String);
 
 impl IntoPython for Json {
@@ -43,7 +43,7 @@ impl IntoPython for palette_client::Kubeconfig {
     }
 }
 
-/// An event, or `{"question": …}`.
+/// Converts to an event, or to a hook request (`{"question": …}`).
 impl IntoPython for Option<Told> {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
         match self {
@@ -54,7 +54,7 @@ impl IntoPython for Option<Told> {
     }
 }
 
-/// Begins the call, or makes a coroutine of it.
+/// Runs the call, or returns a coroutine for it.
 fn carry_out<T: IntoPython + Send + 'static>(
     py: Python<'_>,
     awaited: bool,
@@ -68,7 +68,7 @@ fn carry_out<T: IntoPython + Send + 'static>(
     }
 }
 
-/// A driver over two clients, or over MAAS alone for pools of machines. What it answers are coroutines if it is `awaited`.
+/// A driver for MAAS and Palette, or for MAAS alone (machine pools). Methods return coroutines if `awaited` is set.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Driver {
     driver: Connected<AnyDriver>,
@@ -130,7 +130,7 @@ impl Driver {
         })
     }
 
-    /// A driver over MAAS and a management cluster of Cluster API.
+    /// Creates a driver from a MAAS client and a Cluster API management cluster.
     #[staticmethod]
     fn cluster_api(
         maas: &Client,
@@ -152,7 +152,7 @@ impl Driver {
         })
     }
 
-    /// Answers a question.
+    /// Calls a driver method that returns a single result, such as `check` or `preview`, by name.
     fn ask(&self, py: Python<'_>, name: String, given: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
         let (driver, given) = (self.driver()?, plain_data(given, "")?);
         carry_out(py, self.awaited, async move {
@@ -160,7 +160,7 @@ impl Driver {
         })
     }
 
-    /// The kubeconfig of the cluster of this name.
+    /// Returns the kubeconfig of the named cluster.
     fn kubeconfig(&self, py: Python<'_>, cluster: String) -> PyResult<Py<PyAny>> {
         let driver = self.driver()?;
         carry_out(py, self.awaited, async move {
@@ -168,7 +168,9 @@ impl Driver {
         })
     }
 
-    /// Begins an operation, which asks questions for these hooks, and has these limits.
+    /// Starts an operation by name.
+    ///
+    /// `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `agreed` and `max_lost`.
     #[pyo3(signature = (name, given, hooks = Vec::new(), limits = None))]
     #[allow(
         clippy::needless_pass_by_value,
@@ -200,13 +202,14 @@ impl Driver {
 
 type Work = Arc<Mutex<Option<Asking>>>;
 
-/// An operation under way. It works while it is asked for its next event or for its result, by a caller that blocks or one that awaits.
+/// A running driver operation. It only makes progress while a blocking or asyncio caller waits for an event or the
+/// result.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Operation {
     work: Connected<Work>,
     answers: Answers,
     left: Box<dyn Fn() -> Left + Send + Sync>,
-    /// Whether it was stopped: whoever waits for the next event hears it.
+    /// Signals to a caller waiting for the next event that the operation was stopped.
     stopped: watch::Sender<bool>,
 }
 
@@ -220,13 +223,13 @@ impl Operation {
 
 #[pymethods]
 impl Operation {
-    /// Answers a question: with why the hook failed, or whether the machine is ready.
+    /// Reports the result of a hook call: the error message if the hook failed, or whether the machine is ready.
     #[pyo3(signature = (question, failure, ready = true))]
     fn answer(&self, question: u32, failure: Option<String>, ready: bool) {
         self.answers.give(question, failure.map_or(Ok(ready), Err));
     }
 
-    /// What happens next, or `{"question": …}`; nothing at the end.
+    /// Returns the next event, a hook request (`{"question": …}`), or `None` when the operation has finished.
     fn next(&self, py: Python<'_>, awaited: bool) -> PyResult<Py<PyAny>> {
         let work = self.work()?;
         let mut stopped = self.stopped.subscribe();
@@ -246,7 +249,7 @@ impl Operation {
         })
     }
 
-    /// Runs to the end and gives the result, once.
+    /// Runs the operation to completion and returns its result. Can be called only once.
     fn finish(&self, py: Python<'_>, awaited: bool) -> PyResult<Py<PyAny>> {
         let work = self.work()?;
         carry_out(py, awaited, async move {
@@ -263,31 +266,33 @@ impl Operation {
         })
     }
 
-    /// What exists by now because of it, or may exist.
+    /// The resources that this operation has created so far.
+    ///
+    /// Includes resources that may exist because the outcome of a request is unknown.
     #[getter]
     fn created<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &(self.left)().created)
     }
 
-    /// What it leaves if it is stopped now, in words; empty if that is nothing.
+    /// Describes the resources that would be left behind if the operation stopped now. Empty if there are none.
     fn left(&self) -> String {
         (self.left)().to_string()
     }
 
-    /// Stops it where it is.
+    /// Stops the operation without rolling anything back.
     fn stop(&self) {
         self.work.take();
         self.stopped.send_replace(true);
     }
 }
 
-/// The text of a document's file, in the encodings in which editors save it.
+/// Decodes the bytes of a document file, detecting the text encodings that editors commonly use.
 #[pyfunction]
 pub(crate) fn document_text(bytes: &[u8], file: &str) -> PyResult<String> {
     document::decode(bytes, file).map_err(|error| raise(&error))
 }
 
-/// The values of a document of this kind in a YAML text, and its warnings.
+/// Parses a document of the given kind from YAML, and returns its fields and warnings.
 #[pyfunction]
 pub(crate) fn read_document<'py>(
     py: Python<'py>,
@@ -302,13 +307,13 @@ pub(crate) fn read_document<'py>(
     Json(read).into_python(py)
 }
 
-/// The YAML text of the values of a document of this kind.
+/// Serializes the fields of a document to YAML.
 #[pyfunction]
 pub(crate) fn write_document(kind: &str, fields: &Bound<'_, PyAny>) -> PyResult<String> {
     driver_plain::write_document(kind, &plain_data(fields, "")?).map_err(|error| raise(&error))
 }
 
-/// Manifests of a document, or the document of manifests, with its warnings.
+/// Converts a document to Cluster API manifests, or manifests to a document. The result includes warnings.
 #[pyfunction]
 pub(crate) fn cluster_api<'py>(
     py: Python<'py>,
@@ -322,7 +327,7 @@ pub(crate) fn cluster_api<'py>(
     Json(answer).into_python(py)
 }
 
-/// What Rust prints of a value of this type; nothing if it has no words for it.
+/// Formats a value of the named type for display, as Rust does. Returns `None` if the type has no text form.
 #[pyfunction]
 pub(crate) fn in_words(kind: &str, value: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
     driver_plain::in_words(kind, plain_data(value, "")?).map_err(|error| raise(&error))

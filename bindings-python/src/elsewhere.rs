@@ -1,8 +1,9 @@
-//! Where a call stands that was looked for in the wrong place: `machines.release(id)` for `machine(id).release()`.
+//! Suggests the correct call when a method is on another class: `machine(id).release()` instead of
+//! `machines.release(id)`.
 
 use sdk_transport::definition::{Api, Block, Definition, Record};
 
-/// How a call of this name is written that another class of the same noun has.
+/// Returns the syntax for calling this method on a related class that has it.
 pub(crate) fn of_class<A: Api>(class: &str, function: &str) -> Option<String> {
     let class = class.strip_prefix("Async").unwrap_or(class);
     let noun = A::BLOCKS.iter().find(|block| block.class == class)?.noun;
@@ -11,7 +12,7 @@ pub(crate) fn of_class<A: Api>(class: &str, function: &str) -> Option<String> {
     written::<A>(accessors, function, |block| keys(block).join(", "))
 }
 
-/// How a call of this name is written that is about such an object.
+/// Returns the syntax for calling this method on the handle of a model.
 pub(crate) fn of_object<A: Api>(record: &'static Record, function: &str) -> Option<String> {
     let accessors = A::BLOCKS.iter().filter(|block| {
         matches!(block.keys, [key] if key.of.iter().any(|of| of().takes(record)))
@@ -48,7 +49,7 @@ fn keys<A>(block: &Block<A>) -> Vec<&'static str> {
     block.keys.iter().map(|key| key.name).collect()
 }
 
-/// Whether it cannot be called without arguments.
+/// Whether the call has any required argument.
 fn takes_any(call: &Definition) -> bool {
     call.fields().any(|field| !field.kind.required().1)
 }

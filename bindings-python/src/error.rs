@@ -5,7 +5,7 @@ use std::time::Duration;
 use pyo3::{exceptions::PyOSError, prelude::*};
 use sdk_transport::{Error, ErrorKind, definition::find, input};
 
-/// The class of a kind of error; `palette_maas/errors.py` has them all.
+/// Returns the exception class for an error kind, from `palette_maas/errors.py`.
 fn class(py: Python<'_>, kind: ErrorKind) -> PyResult<Bound<'_, PyAny>> {
     let name = format!("{kind:?}");
     let ending = if name.ends_with("Error") { "" } else { "Error" };
@@ -51,8 +51,9 @@ pub(crate) fn raise(error: &Error) -> PyErr {
     })
 }
 
-/// Raises the refusal of an argument that the method, e.g. `Machines.allocate`, does not have, with the known one that was meant: the
-/// servers' own names are understood, too.
+/// Raises an error for an unknown argument of a method, such as `Machines.allocate`.
+///
+/// The error suggests the closest valid name. It also recognizes the parameter names of the MAAS and Palette APIs.
 #[pyfunction]
 #[pyo3(signature = (name, known, method=""))]
 pub(crate) fn unknown(name: &str, known: &Bound<'_, PyAny>, method: &str) -> PyResult<()> {

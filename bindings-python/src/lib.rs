@@ -1,12 +1,13 @@
 //! The native module of the Python package `palette-maas`.
 //!
-//! No call and no model is written here: they come from the clients' definitions, and `make generate` writes their Python.
-//! * [`client`], [`pages`]: calls by their names;
-//! * [`model`], [`places`], [`list`], [`secret`]: answers as Python objects;
-//! * [`data`]: plain values between Python and Rust;
-//! * [`call`], [`runtime`]: blocking and awaiting, cancelling, forks;
-//! * [`error`], [`elsewhere`], [`logging`], [`response`]: what calls tell beside their answers;
-//! * [`lifecycle`], [`driver`], [`testbed`]: the engine, who carries its plans out, and the simulated servers.
+//! API methods and models are not defined here. `make generate` writes their Python code from the clients' definitions.
+//!
+//! - [`client`], [`pages`]: dispatch API calls by name.
+//! - [`model`], [`places`], [`list`], [`secret`]: expose responses as Python objects.
+//! - [`data`]: converts plain values between Python and Rust.
+//! - [`call`], [`runtime`]: handle blocking and asyncio calls, cancellation and forks.
+//! - [`error`], [`elsewhere`], [`logging`], [`response`]: report errors, hints, logs and response metadata.
+//! - [`lifecycle`], [`driver`], [`testbed`]: bind the engine, the driver and the simulator.
 
 mod call;
 mod client;
@@ -29,13 +30,13 @@ use std::ffi::OsString;
 
 use pyo3::{prelude::*, types::PySequence};
 
-/// Runs the command `palette-maas` and gives its exit code; `program` is what starts it again.
+/// Runs the `palette-maas` CLI and returns its exit code. `program` is the command that relaunches the CLI.
 #[pyfunction]
 fn run_command(py: Python<'_>, program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     py.detach(|| command_line::run(program, arguments))
 }
 
-/// Everything that is native in `palette_maas`.
+/// The native extension module of `palette_maas`.
 #[pymodule(gil_used = false)]
 fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add("__version__", env!("CARGO_PKG_VERSION"))?;

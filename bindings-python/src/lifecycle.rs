@@ -1,4 +1,4 @@
-//! The engine: plain values in, plain values out, as dicts or as JSON text.
+//! Bindings for the lifecycle engine, which take and return either dicts or JSON text.
 
 use std::time::Duration;
 
@@ -19,13 +19,13 @@ use crate::{
     error::raise,
 };
 
-/// In which form values come and go.
+/// The format of an engine function's arguments and results.
 trait Form {
     fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T>;
     fn write<T: Serialize>(py: Python<'_>, value: &T) -> PyResult<Py<PyAny>>;
 }
 
-/// Dicts, lists, strings, integers.
+/// Python dicts, lists, strings and integers.
 struct Values;
 
 impl Form for Values {
@@ -41,7 +41,7 @@ impl Form for Values {
     }
 }
 
-/// JSON text, going out canonical.
+/// JSON text. Output is canonical JSON.
 struct Json;
 
 impl Form for Json {
@@ -60,13 +60,14 @@ impl Form for Json {
     }
 }
 
-/// The refusal of a field that there is not, or not yet; what else is wrong with a value is an `InvalidInputError`.
+/// Returns a `RefusedError` if the value has an unknown or unsupported field. Other invalid values raise
+/// `InvalidInputError`.
 fn unknown<T: DeserializeOwned>(value: Option<Value>) -> Option<PyErr> {
     let refusal = unknown_field::<T>(&value?)?;
     Some(raise(&refused(&refusal)))
 }
 
-/// A refusal as an error, the same in every language.
+/// Converts an engine refusal to an error, in the same way as the other language bindings.
 fn refused(refusal: &Refusal) -> Error {
     let error = Error::refused(refusal.code.as_str(), &refusal.message)
         .with_retry_after(refusal.retry_after_ms.map(Duration::from_millis))
@@ -78,7 +79,7 @@ fn refused(refusal: &Refusal) -> Error {
     }
 }
 
-/// Makes of each function of the engine one Python function for values and one for JSON text.
+/// Defines two Python functions for each engine function: one for values and one for JSON text.
 macro_rules! functions {
     ($(
         $(#[doc = $doc:literal])*
@@ -87,7 +88,7 @@ macro_rules! functions {
         $(functions!(@one Values, $name, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
         $(functions!(@one Json, $json, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
 
-        /// Puts the functions into the module.
+        /// Adds the functions to the Python module.
         pub(crate) fn register(module: &Bound<'_, PyModule>) -> PyResult<()> {
             $(
                 module.add_function(wrap_pyfunction!($name, module)?)?;
@@ -115,18 +116,24 @@ macro_rules! functions {
 }
 
 functions! {
-    /// What is wrong or doubtful about what is wanted, without a look at the world.
+    /// Validates a desired state on its own, without the observed state, and returns any errors and warnings.
     fn validate, validate_json(desired: Desired) = Ok(lifecycle_core::validate(&desired));
-    /// Judges a user's request. Raises `RefusedError` with the refusal's own code (`E_…`) and its facts in `details`.
+    /// Checks whether a request is allowed in the cluster's current state (`world`).
+    ///
+    /// Raises:
+    ///     RefusedError: The request is not allowed. `code` gives the reason (`E_…`), and `details` has the related
+    ///         data.
     fn admit, admit_json(request: Request, world: World) = lifecycle_core::admit(&request, &world).map_err(|refusal| refused(&refusal));
-    /// What to do now, why, and when to ask again.
+    /// Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again.
     fn decide, decide_json(world: World) = Ok(lifecycle_core::decide(&world));
-    /// What will happen, step by step, before it is done; without a request, what is going on already.
+    /// Returns the step-by-step plan for a request, without running it.
+    ///
+    /// If you omit the request, returns the plan for the changes that are already in progress.
     fn preview, preview_json(world: World; request: Request, options: PreviewOptions) =
         Ok(lifecycle_core::preview(&world, request.as_ref(), &options.unwrap_or_default()));
-    /// How many addresses are needed, and which ranges clash.
+    /// Calculates how many IP addresses are needed, and finds overlapping address ranges.
     fn plan_network, plan_network_json(input: NetworkInput) = Ok(lifecycle_core::plan_network(&input));
-    /// For each pool of the second document, whether going there from the first replaces its nodes, and why.
+    /// Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool.
     fn rebuilds, rebuilds_json(before: ClusterDocument, after: ClusterDocument) =
         Ok(lifecycle_core::spec::rebuilds(&before, &after));
 }

@@ -1,4 +1,4 @@
-//! The list that calls return: its elements become Python objects when they are looked at.
+//! The list that API calls return. Items are converted to Python objects on access.
 
 use std::sync::{
     Arc,
@@ -14,7 +14,7 @@ use sdk_transport::definition::Type;
 
 use crate::{error::exception, model::Part};
 
-/// How many elements `repr` shows of a long list, and how long it may be to be shown whole.
+/// How many items `repr` shows of a long list, and the maximum length of a list that is shown in full.
 const SHOWN: usize = 5;
 const SHORT: usize = 10;
 
@@ -32,9 +32,10 @@ impl Items {
     }
 }
 
-/// What a call that lists returned: a sequence.
+/// The sequence of items that a list call returns.
 ///
-/// Elements that could not be read are in `unreadable`, with their place and reason; the others are there.
+/// An item that cannot be decoded is omitted. `unreadable` has an error for each omitted item, with its position and
+/// the reason.
 #[pyclass(frozen, sequence, module = "palette_maas")]
 pub(crate) struct List {
     items: Arc<Items>,
@@ -42,7 +43,7 @@ pub(crate) struct List {
 }
 
 impl List {
-    /// Elements of this type, as texts in normal form.
+    /// Creates a list from items of one type, given as normalized JSON text.
     pub(crate) fn new(
         py: Python<'_>,
         kind: Type,
@@ -146,18 +147,18 @@ impl List {
         Ok(format!("[{}]", parts.join(", ")))
     }
 
-    /// The place of the first element that equals this one.
+    /// Returns the index of the first item that equals `value`.
     fn index(&self, py: Python<'_>, value: &Bound<'_, PyAny>) -> PyResult<usize> {
         self.to_list(py)?.index(value)
     }
 
-    /// How many elements equal this one.
+    /// Returns the number of items that equal `value`.
     fn count(&self, py: Python<'_>, value: &Bound<'_, PyAny>) -> PyResult<usize> {
         let count = self.to_list(py)?.call_method1("count", (value,))?;
         count.extract()
     }
 
-    /// The errors of the elements that could not be read.
+    /// One error for each item in the response that could not be decoded.
     #[getter]
     fn unreadable<'py>(&self, py: Python<'py>) -> Bound<'py, PyList> {
         self.unreadable.bind(py).clone()
@@ -172,7 +173,7 @@ impl List {
         Ok((py.get_type::<PyList>(), elements))
     }
 
-    /// How pydantic takes and writes it.
+    /// Returns the schema that pydantic uses to validate and serialize this type.
     #[classmethod]
     fn __get_pydantic_core_schema__<'py>(
         cls: &Bound<'py, PyType>,

@@ -1,4 +1,4 @@
-//! What calls trace, told to Python's `logging`.
+//! Forwards the traces of API calls to Python's `logging`.
 
 use std::sync::Arc;
 
@@ -25,10 +25,9 @@ fn number(level: &str) -> u8 {
     }
 }
 
-/// The call, telling the logger of this name what it traces if the logger wants to hear it. Nobody else hears it, and a
-/// call whose logger does not want to pays for one question.
+/// Forwards the call's traces to the named logger only. If the logger is disabled, the only cost is one level check.
 ///
-/// Records reach the logger where the caller is: in the waiting thread or in the event loop, never on a thread of ours.
+/// Records are logged on the caller's thread or event loop, never on a runtime thread.
 pub(crate) fn told<T: Send + 'static>(
     py: Python<'_>,
     logger: &str,

@@ -1,6 +1,6 @@
-//! What servers sent: one native class for all models, over the answer's text.
+//! The native base class of all models, backed by the JSON text of the response.
 //!
-//! A field becomes a Python object when it is touched. What lies within a model shares its text.
+//! A field is converted to a Python object on access. Nested models share their parent's text.
 
 use std::{
     cmp::Ordering,
@@ -35,10 +35,10 @@ use crate::{
     places::Places,
 };
 
-/// The description of a model.
+/// A function that returns a model's field definitions.
 pub(crate) type Described = fn() -> &'static Record;
 
-/// A value within an answer's text, which is in normal form.
+/// A slice of a response's normalized JSON text that holds one value.
 #[derive(Clone)]
 pub(crate) struct Part {
     text: Arc<Box<str>>,
@@ -59,7 +59,7 @@ impl Part {
         self.text.get(self.range.clone()).unwrap_or_default()
     }
 
-    /// A part of this part's own text.
+    /// Returns the part for a value nested in this part.
     fn within(&self, inner: &RawValue) -> Self {
         let inner = inner.get();
         let start = inner.as_ptr() as usize - self.text.as_ptr() as usize;
@@ -73,7 +73,7 @@ impl Part {
         serde_json::from_str(self.text()).map_err(unreadable)
     }
 
-    /// The Python object of a value of this type.
+    /// Converts this part to a Python object of the given type.
     pub(crate) fn read<'py>(&self, py: Python<'py>, kind: &Type) -> PyResult<Bound<'py, PyAny>> {
         let text = self.text();
         if text == "null" {
@@ -124,7 +124,7 @@ impl Part {
         class.call1((Model::new(record, self),))
     }
 
-    /// Goes through the fields of an object.
+    /// Calls `see` for each field of a JSON object.
     fn each(&self, see: impl FnMut(&str, &RawValue) -> PyResult<()>) -> PyResult<()> {
         struct Fields<F>(F);
         impl<'de, F: FnMut(&str, &RawValue) -> PyResult<()>> Visitor<'de> for Fields<F> {
@@ -153,7 +153,7 @@ impl Part {
     }
 }
 
-/// A name that is borrowed from the text where it can be.
+/// Deserializes a field name, borrowing from the JSON text when possible.
 struct Name;
 
 impl<'de> DeserializeSeed<'de> for Name {
@@ -180,12 +180,12 @@ impl<'de> DeserializeSeed<'de> for Name {
     }
 }
 
-/// Answers are put into normal form when they arrive, so this is a fault of the package.
+/// Builds the error for unparsable JSON. Responses are normalized on arrival, so this indicates a bug in the package.
 pub(crate) fn unreadable(error: serde_json::Error) -> PyErr {
     raise(&Error::decode("the answer cannot be read").with_source(error))
 }
 
-/// The Python package of a Rust module's API.
+/// Returns the Python package that corresponds to a Rust client module.
 fn package<'py>(py: Python<'py>, module: &str) -> PyResult<&'py Bound<'py, PyModule>> {
     static MAAS: PyOnceLock<Py<PyModule>> = PyOnceLock::new();
     static PALETTE: PyOnceLock<Py<PyModule>> = PyOnceLock::new();
@@ -204,13 +204,13 @@ pub(crate) fn generic(class: &Bound<'_, PyType>, item: &Bound<'_, PyAny>) -> PyR
     Ok(alias.call1((class, item))?.unbind())
 }
 
-/// What a server sent. It never changes; `palette_maas/_model.py` adds what needs no Rust.
+/// An immutable object from an API response. `palette_maas/_model.py` adds the pure-Python methods.
 #[pyclass(frozen, subclass, module = "palette_maas._native")]
 pub(crate) struct Model {
     record: Described,
     part: Part,
     places: Mutex<Places>,
-    /// The lists and models among the fields that were read already, by their places in the record.
+    /// Cache of the list and model fields that have been converted, by field index.
     read: Mutex<Vec<(usize, Py<PyAny>)>>,
 }
 
@@ -224,7 +224,7 @@ impl Model {
         }
     }
 
-    /// The text of the record's field at this place.
+    /// Returns the JSON text of the field at this index.
     fn field(&self, index: usize) -> PyResult<Part> {
         let mut places = self.places.lock().unwrap_or_else(PoisonError::into_inner);
         let found = places.find(self.part.text(), (self.record)(), index)?;
@@ -251,7 +251,7 @@ impl Model {
             || this.key()? == other.key()? && own.value()? == theirs.value()?)
     }
 
-    /// The text of the field that is the key, if it is one: other keys, other objects.
+    /// Returns the JSON text of the field that uniquely identifies the object, if the model has such a field.
     fn key(&self) -> PyResult<Option<String>> {
         let record = (self.record)();
         let mut fields = record.fields.iter();
@@ -260,12 +260,13 @@ impl Model {
         Ok(key.map(|key| key.text().to_owned()))
     }
 
-    /// All fields.
+    /// Returns all fields as JSON.
     pub(crate) fn whole(&self) -> PyResult<Value> {
         self.part.value()
     }
 
-    /// What refers to this object in a call: its kinds, its key and its numbers. What has no key comes whole.
+    /// Returns a reference to this object for use as an argument: its kinds, key and numeric fields. An object without
+    /// a key is returned whole.
     pub(crate) fn reference(&self) -> PyResult<Value> {
         let record = (self.record)();
         let mut reference = Map::from_iter([(KIND.to_owned(), record.kinds().into())]);
@@ -290,7 +291,7 @@ impl Model {
     }
 }
 
-/// Whether reading a field anew takes long, and its parts never change.
+/// Whether to cache a field of this type, because it is immutable and slow to convert.
 fn is_worth_keeping(kind: &Type) -> bool {
     let is_model = |kind: &Type| matches!(kind.required().0, Type::Record(_) | Type::OneOf(_));
     match kind.required().0 {
@@ -301,7 +302,7 @@ fn is_worth_keeping(kind: &Type) -> bool {
 
 #[pymethods]
 impl Model {
-    /// Makes an object of a generated class.
+    /// Creates an instance of a generated model class.
     #[new]
     fn of(model: &Bound<'_, PyAny>) -> PyResult<Self> {
         match model.cast::<Self>() {
@@ -312,7 +313,7 @@ impl Model {
         }
     }
 
-    /// The field of this name.
+    /// Returns the value of the named field.
     fn _get<'py>(&self, py: Python<'py>, name: &str) -> PyResult<Bound<'py, PyAny>> {
         let known = (self.record)().fields;
         let Some(index) = known.iter().position(|field| field.name == name) else {
@@ -340,7 +341,7 @@ impl Model {
         }
     }
 
-    /// The name, if it is the key: whoever says the name means this object.
+    /// Returns the object's name, if the name is its unique key.
     fn _name(&self) -> PyResult<Option<String>> {
         if (self.record)().key != Some("name") {
             return Ok(None);
@@ -350,7 +351,7 @@ impl Model {
             .transpose()
     }
 
-    /// How a call of this name is written that is about this object.
+    /// Returns the syntax for calling the named method on this object's handle.
     fn _elsewhere(&self, function: &str) -> Option<String> {
         let record = (self.record)();
         if record.module.starts_with("maas") {
@@ -369,7 +370,7 @@ impl Model {
             .collect()
     }
 
-    /// Fields that this version does not know, as they came.
+    /// Response fields that this version of the package does not recognize, unchanged.
     #[getter]
     fn extra<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let known = (self.record)().fields;
@@ -383,17 +384,17 @@ impl Model {
         Ok(extra)
     }
 
-    /// All fields as plain data, which `json.dumps` takes: times are text, models dicts.
+    /// Returns all fields as a JSON-serializable dict. Timestamps become strings and nested models become dicts.
     fn to_dict<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &self.part.value()?)
     }
 
-    /// The same as JSON text.
+    /// Returns all fields as JSON text.
     fn to_json(&self) -> &str {
         self.part.text()
     }
 
-    /// Makes a model of plain data, such as `to_dict()` gives.
+    /// Creates a model from a dict, such as the result of `to_dict()`.
     #[classmethod]
     fn from_dict<'py>(
         cls: &Bound<'py, PyType>,
@@ -402,7 +403,7 @@ impl Model {
         Self::from_json(cls, &plain_data(fields, "")?.to_string())
     }
 
-    /// Makes a model of JSON text.
+    /// Creates a model from JSON text.
     #[classmethod]
     fn from_json<'py>(cls: &Bound<'py, PyType>, text: &str) -> PyResult<Bound<'py, PyAny>> {
         let Some(record) = described(cls)? else {
@@ -412,7 +413,7 @@ impl Model {
         cls.call1((Self::new(record, text.into_boxed_str().into()),))
     }
 
-    /// Objects with the same fields are equal. What is known by its name also equals it, and is sorted by it.
+    /// Compares models by their fields. A model that is identified by name also equals its name and sorts by it.
     fn __richcmp__<'py>(
         slf: &Bound<'py, Self>,
         other: &Bound<'py, PyAny>,
@@ -438,7 +439,7 @@ impl Model {
         }
     }
 
-    /// That of its key: equal objects have the same.
+    /// Hashes the model's key, so that equal objects have equal hashes.
     fn __hash__(slf: &Bound<'_, Self>) -> PyResult<isize> {
         if let Some(name) = slf.get()._name()? {
             return name.into_bound_py_any(slf.py())?.hash();
@@ -469,7 +470,7 @@ impl Model {
     }
 }
 
-/// The description of a generated class.
+/// Returns the field definitions of a generated model class.
 fn described(class: &Bound<'_, PyType>) -> PyResult<Option<Described>> {
     let (module, name) = (class.module()?.to_string(), class.name()?.to_string());
     Ok(if module.starts_with("palette_maas.maas.") {
@@ -479,7 +480,7 @@ fn described(class: &Bound<'_, PyType>) -> PyResult<Option<Described>> {
     })
 }
 
-/// Goes through all answers for the record of this name.
+/// Searches the response types of all calls for the named record.
 fn search<A: Api>(name: &str) -> Option<Described> {
     let calls = A::BLOCKS.iter().flat_map(|block| block.calls);
     let mut open: Vec<Type> = calls.map(|entry| entry.definition.answer).collect();
@@ -505,7 +506,7 @@ fn search<A: Api>(name: &str) -> Option<Described> {
     None
 }
 
-/// The options that leave a node pool of Palette as it is: an update replaces the whole pool.
+/// Returns the update options that match a Palette node pool's current settings. An update replaces the whole pool.
 #[pyfunction]
 pub(crate) fn node_pool_options<'py>(
     py: Python<'py>,

@@ -1,4 +1,4 @@
-//! Lists that come in pages.
+//! Paginated lists.
 
 use std::sync::Arc;
 
@@ -15,16 +15,16 @@ use crate::{
     runtime::Connected,
 };
 
-/// How many elements are handed over at most at a time.
+/// Maximum number of items passed to Python in one batch.
 const CHUNK: usize = 1000;
 
 struct Asked {
     chunks: ReadyChunks<Pager<Box<str>>>,
-    /// What went wrong after the elements that were handed over last.
+    /// An error that occurred after the last batch, to be raised next.
     failed: Option<Error>,
 }
 
-/// One walk through a list that comes in pages: `next` gives what is there, or `None` at the end.
+/// A cursor over a paginated list. `next` returns the next batch of items, or `None` at the end.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Pages {
     client: Py<Client>,
@@ -53,7 +53,7 @@ impl Pages {
     }
 }
 
-/// Elements that are there already, readable or not.
+/// A batch of fetched items, including errors for items that could not be decoded.
 struct Chunk(Type, Vec<Result<Box<str>, Error>>);
 
 impl IntoPython for Option<Chunk> {

@@ -1,4 +1,4 @@
-//! Where the fields of a model stand in its text.
+//! Locates a model's fields in its JSON text.
 
 use std::ops::Range;
 
@@ -8,18 +8,20 @@ use serde_json::value::RawValue;
 
 use crate::model::unreadable;
 
-/// The places of a model's fields, as far as somebody has asked for them. What is short stands first in an answer: whoever wants a name reads
-/// a few hundred bytes of the many thousands that a machine has.
+/// The byte ranges of a model's fields, found lazily.
+///
+/// Short fields come first in the text. Reading a machine's name therefore scans a few hundred bytes instead of many
+/// thousands.
 #[derive(Default)]
 pub(crate) struct Places {
-    /// By the fields' places in the record; empty for those that were not met yet.
+    /// Byte ranges by field index. The range is empty for fields that have not been scanned yet.
     found: Box<[(u32, u32)]>,
-    /// Where the next field begins.
+    /// The byte offset of the next field to scan.
     next: usize,
 }
 
 impl Places {
-    /// Where the value of this field stands in the model's text, which has each of the record's fields.
+    /// Returns the byte range of a field's value. The model's text contains every field of the record.
     pub(crate) fn find(
         &mut self,
         text: &str,
@@ -45,7 +47,7 @@ impl Places {
     }
 }
 
-/// The place of the JSON value that begins here.
+/// Returns the byte range of the JSON value that begins at `start`.
 fn value(text: &str, start: usize) -> PyResult<Range<usize>> {
     let rest = text.get(start..).unwrap_or_default();
     let mut values = serde_json::Deserializer::from_str(rest).into_iter::<&RawValue>();

@@ -1,4 +1,4 @@
-//! Answers as they came: their heads, and the whole of one that no method knows.
+//! Response metadata, and the raw responses that `client.call()` returns.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use crate::{
     error::raise,
 };
 
-/// The head of an answer, without secrets.
+/// The status, headers and timing of an HTTP response, with secrets redacted.
 #[pyclass(frozen, eq, module = "palette_maas")]
 #[derive(PartialEq)]
 pub(crate) struct ResponseMeta {
@@ -35,7 +35,7 @@ impl From<sdk_transport::ResponseMeta> for ResponseMeta {
 
 #[pymethods]
 impl ResponseMeta {
-    /// The operation, such as `machine.deploy`.
+    /// The name of the operation that sent the request, such as `machine.deploy`.
     #[getter]
     fn operation(&self) -> &str {
         &self.operation
@@ -47,19 +47,19 @@ impl ResponseMeta {
         self.status
     }
 
-    /// The headers, names in lower case.
+    /// The response headers, with lowercase names.
     #[getter]
     fn headers<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &self.headers)
     }
 
-    /// How many attempts were made until this answer.
+    /// Number of attempts up to and including this response.
     #[getter]
     fn attempts(&self) -> u32 {
         self.attempts
     }
 
-    /// Seconds from the beginning of this attempt until the head arrived.
+    /// Seconds from the start of this attempt until the response headers arrived.
     #[getter]
     fn elapsed(&self) -> f64 {
         self.elapsed
@@ -73,7 +73,7 @@ impl ResponseMeta {
     }
 }
 
-/// Collects the heads of the answers to the calls of `client.with_response_log(log)`.
+/// Records the status and headers of each response. Attach it with `client.with_response_log(log)`.
 #[pyclass(frozen, module = "palette_maas")]
 #[derive(Default)]
 pub(crate) struct ResponseLog(pub(crate) sdk_transport::ResponseLog);
@@ -85,13 +85,13 @@ impl ResponseLog {
         Self::default()
     }
 
-    /// The head of the latest answer; `None` before the first.
+    /// The most recent response, or `None` if no response has arrived yet.
     #[getter]
     fn last(&self) -> Option<ResponseMeta> {
         self.0.last().map(ResponseMeta::from)
     }
 
-    /// The heads of all answers, those of attempts that were repeated included, in order of arrival.
+    /// All responses in order of arrival, including responses to attempts that were retried.
     #[getter]
     fn all(&self) -> Vec<ResponseMeta> {
         self.0.all().into_iter().map(ResponseMeta::from).collect()
@@ -102,7 +102,7 @@ impl ResponseLog {
     }
 }
 
-/// The answer to a call of any kind. Its `repr` does not show the body, which may be secret.
+/// The raw response from `client.call()`. Its `repr` omits the body, which may contain secrets.
 #[pyclass(frozen, module = "palette_maas")]
 pub(crate) struct Response {
     status: u16,
@@ -143,30 +143,30 @@ impl Response {
         self.status
     }
 
-    /// The headers, names in lower case, without secrets.
+    /// The response headers, with lowercase names and with secrets redacted.
     #[getter]
     fn headers<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &self.headers)
     }
 
-    /// How many attempts were made.
+    /// Number of attempts that the request took.
     #[getter]
     fn attempts(&self) -> u32 {
         self.attempts
     }
 
-    /// The body as it came.
+    /// The raw response body.
     #[getter]
     fn body<'py>(&self, py: Python<'py>) -> Bound<'py, PyBytes> {
         PyBytes::new(py, &self.body)
     }
 
-    /// The body as text.
+    /// Returns the response body as text.
     fn text(&self) -> PyResult<&str> {
         self.decoded()
     }
 
-    /// The body, read as JSON.
+    /// Parses the response body as JSON.
     fn json<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let value: serde_json::Value = serde_json::from_str(self.decoded()?).map_err(|error| {
             raise(&sdk_transport::Error::decode(format!(

@@ -13,8 +13,10 @@ use pyo3::{exceptions::PyRuntimeError, prelude::*};
 use sdk_transport::{Error, ErrorKind};
 use tokio::runtime::{Builder, Runtime};
 
-/// A process that has used the runtime. A forked child has none of its parent's threads, so it appends itself: a chain
-/// instead of a lock, because a lock that another thread held at the fork would stay locked for ever.
+/// The runtime state of one process.
+///
+/// A forked child has none of its parent's threads, so it appends its own entry to a linked list. A lock is not used,
+/// because a lock held by another thread during the fork would never be released.
 struct Process {
     id: u32,
     runtime: Result<Runtime, String>,
@@ -22,14 +24,15 @@ struct Process {
     child: OnceLock<Box<Process>>,
 }
 
-/// The runtime's threads that are in Python. One that is there while the interpreter ends would crash the program.
+/// Counts the runtime threads that are running Python code. Such a thread would crash the process during interpreter
+/// shutdown.
 #[derive(Default)]
 struct Visits {
     now: AtomicUsize,
     are_over: AtomicBool,
 }
 
-/// Leaves Python, whatever happened there.
+/// A guard that decrements the count when a runtime thread leaves Python, even after a panic.
 struct Visit<'a>(&'a Visits);
 
 impl Drop for Visit<'_> {
@@ -65,7 +68,7 @@ impl Process {
     }
 }
 
-/// Does something in Python from one of the runtime's threads, unless the program is ending.
+/// Runs Python code from a runtime thread, unless the interpreter is shutting down.
 pub(crate) fn visit_python(act: impl FnOnce(Python<'_>)) {
     let visits = &Process::this().visits;
     visits.now.fetch_add(1, Ordering::SeqCst);
@@ -75,7 +78,7 @@ pub(crate) fn visit_python(act: impl FnOnce(Python<'_>)) {
     }
 }
 
-/// Lets no thread of the runtime into Python any more, and waits until those that are there have left. Python calls it when the program ends.
+/// Blocks runtime threads from entering Python, and waits for running ones to leave. Python calls this at exit.
 #[pyfunction]
 pub(crate) fn end_visits(py: Python<'_>) {
     // A process that made no call has no such threads.
@@ -103,7 +106,7 @@ pub(crate) fn runtime() -> PyResult<&'static Runtime> {
         .map_err(|error| PyRuntimeError::new_err(format!("cannot start threads: {error}")))
 }
 
-/// Something with connections, which belongs to the process that made it until it is let go of.
+/// Holds a value with open connections, which only the process that created it can use.
 pub(crate) struct Connected<T> {
     what: &'static str,
     made_in: u32,
@@ -123,7 +126,8 @@ impl<T> Connected<T> {
         self.made_in == std::process::id()
     }
 
-    /// The value, or nothing once it was taken; refused in a forked child, where the connections' threads do not exist.
+    /// Locks the value, which is `None` after `take`. Fails in a forked child, where the connection threads do not
+    /// exist.
     pub(crate) fn lock(&self) -> Result<MutexGuard<'_, Option<T>>, Error> {
         if self.is_ours() {
             return Ok(self.value.lock().unwrap_or_else(PoisonError::into_inner));
@@ -138,15 +142,14 @@ impl<T> Connected<T> {
         .with_hint("make a new one in the child, or start processes with the `spawn` method"))
     }
 
-    /// Takes the value out; a forked child leaves it to its parent.
+    /// Takes the value out. Returns `None` in a forked child, because the parent owns the value.
     pub(crate) fn take(&self) -> Option<T> {
         self.lock().ok()?.take()
     }
 }
 
 impl<T> Drop for Connected<T> {
-    /// Letting go of connections wakes their threads, which a forked child lacks: a lock that one of them held would
-    /// never open.
+    /// Leaks the value in a forked child. Closing connections there could deadlock on a lock held by a parent thread.
     fn drop(&mut self) {
         if !self.is_ours() {
             let value = self.value.get_mut().unwrap_or_else(PoisonError::into_inner);

@@ -1,8 +1,8 @@
-//! Values that are not shown.
+//! Secret values that are masked when printed.
 
 use pyo3::{prelude::*, types::PyType};
 
-/// A secret, such as a kubeconfig. It prints as `***`; only `expose()` reads it.
+/// A secret value, such as a kubeconfig. It prints as `***`; call `expose()` to read it.
 #[pyclass(frozen, module = "palette_maas")]
 pub(crate) struct Secret(Py<PyAny>);
 
@@ -18,7 +18,7 @@ impl Secret {
 
 #[pymethods]
 impl Secret {
-    /// The value in clear. Do not print or store it.
+    /// Returns the secret in plain text. Do not log or store the result.
     fn expose(&self, py: Python<'_>) -> Py<PyAny> {
         self.0.clone_ref(py)
     }
@@ -31,7 +31,7 @@ impl Secret {
         "***"
     }
 
-    /// How pydantic takes and writes it.
+    /// Returns the schema that pydantic uses to validate and serialize this type.
     #[classmethod]
     fn __get_pydantic_core_schema__<'py>(
         cls: &Bound<'py, PyType>,

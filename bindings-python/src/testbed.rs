@@ -21,7 +21,7 @@ use crate::{
     runtime::{Connected, runtime},
 };
 
-/// What a fault is described by; serde lets unknown names pass here.
+/// The valid field names of a fault. They are checked here because serde ignores unknown fields in this type.
 const FAULT: [&str; 16] = [
     "method",
     "path",
@@ -41,7 +41,7 @@ const FAULT: [&str; 16] = [
     "seconds",
 ];
 
-/// How a testbed is started.
+/// Options for starting a testbed.
 #[derive(Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Start {
@@ -68,11 +68,7 @@ impl Default for Start {
     }
 }
 
-/// Starts the simulated servers on loopback.
-///
-/// Keyword arguments: `speed` (simulated seconds per second, default 1), `seed` of everything random, `start_time` (a
-/// datetime with a time zone; default now), `paused`, `port`, `tls`, `healthy`, which repairs the machines that fail
-/// in the recorded region, and `machines`, so many of which the region has.
+/// Starts the simulated servers on loopback. See `palette_maas.testbed.start()` for the arguments.
 #[pyfunction]
 #[pyo3(signature = (**options))]
 fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbed> {
@@ -123,12 +119,27 @@ fn timestamp(time: &Bound<'_, PyAny>) -> PyResult<Timestamp> {
     })
 }
 
-/// A test asked for something that the region does not have.
+/// Converts a simulator error, such as an unknown hostname, to an invalid input error.
 fn refused(error: testbed::maas::RegionError) -> PyErr {
     raise(&Error::invalid_input(error.message))
 }
 
-/// Running simulated servers. Leaving the `with` block stops them.
+/// Simulated MAAS and Palette servers for tests, running on loopback.
+///
+/// Create a testbed with `testbed.start()`. Leaving the `with` block stops it. Pass its `clock` to your clients, so
+/// that a deployment takes seconds. You can inject faults, inspect the request history and check for leftover
+/// resources.
+///
+/// ```python
+/// from palette_maas import maas, testbed
+///
+/// with testbed.start(speed=1000, healthy=True) as bed:
+///     client = maas.Client(bed.maas_url, bed.maas_api_key, clock=bed.clock)
+///     machine = client.machines.allocate()
+///     print(bed.leftovers())  # Lists the allocated machine.
+///     client.machine(machine).release(wait=True)
+///     assert bed.leftovers() == []
+/// ```
 #[pyclass(frozen, module = "palette_maas.testbed")]
 pub(crate) struct Testbed {
     running: Connected<testbed::Testbed>,
@@ -157,55 +168,55 @@ impl Testbed {
 
 #[pymethods]
 impl Testbed {
-    /// The base URL of the MAAS region.
+    /// The URL of the simulated MAAS region.
     #[getter]
     fn maas_url(&self) -> PyResult<String> {
         self.with(testbed::Testbed::maas_url)
     }
 
-    /// The API key of the region's administrator `admin`.
+    /// The MAAS API key of the `admin` user.
     #[getter]
     fn maas_api_key(&self) -> PyResult<String> {
         self.with(|running| running.maas_api_key().to_owned())
     }
 
-    /// The API key of `user1`, who is not an administrator.
+    /// The MAAS API key of `user1`, a non-admin user.
     #[getter]
     fn maas_user_api_key(&self) -> PyResult<String> {
         self.with(|running| running.maas_user_api_key().to_owned())
     }
 
-    /// The base URL of Palette.
+    /// The URL of the simulated Palette API.
     #[getter]
     fn palette_url(&self) -> PyResult<String> {
         self.with(testbed::Testbed::palette_url)
     }
 
-    /// The key that goes into Palette's header `ApiKey`.
+    /// The Palette API key, which is sent in the `ApiKey` header.
     #[getter]
     fn palette_api_key(&self) -> PyResult<String> {
         self.with(testbed::Testbed::palette_api_key)
     }
 
-    /// Everybody who can log in to Palette: one user for each role, with `role`, `email`, `password` and `api_key`.
+    /// The simulated Palette users, one per role. Each has a `role`, `email`, `password` and `api_key`.
     #[getter]
     fn palette_users<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &self.with(testbed::Testbed::palette_users)?)
     }
 
-    /// The uid of Palette's one project, `Default`.
+    /// The UID of the simulated Palette project, `Default`.
     #[getter]
     fn palette_project_uid(&self) -> PyResult<String> {
         self.with(testbed::Testbed::palette_project_uid)
     }
 
-    /// The uid of Palette's one private cloud gateway.
+    /// The UID of the simulated private cloud gateway.
     #[getter]
     fn palette_gateway_uid(&self) -> PyResult<String> {
         self.with(testbed::Testbed::palette_gateway_uid)
     }
 
-    /// The environment that leads programs in other processes to these servers, in their time.
+    /// Returns the environment variables that point other processes to these servers and their simulated clock.
     fn _environment<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let variables = self.with(testbed::Testbed::environment)?;
         variables
@@ -213,22 +224,33 @@ impl Testbed {
             .into_py_dict(py)
     }
 
-    /// The certificate of the testbed's own authority in PEM, if it serves HTTPS.
+    /// The testbed's CA certificate in PEM format, if the testbed serves HTTPS.
     #[getter]
     fn ca_pem(&self) -> PyResult<Option<String>> {
         self.with(|running| running.ca_pem().map(str::to_owned))
     }
 
-    /// The simulated clock. Give it to clients, so that they wait in simulated time.
+    /// The simulated clock. Pass it to your clients so that they wait in simulated time.
     #[getter]
     fn clock(&self) -> PyResult<TestbedClock> {
         self.with(|running| TestbedClock(running.clock()))
     }
 
-    /// Orders a fault and returns its number: `method`, `path` (`*` for any characters), `kind` (`refuse`,
-    /// `reset_after_headers`, `delay` with `ms`, `status` with `status`, `retry_after` and `body`, `cut` with `bytes`,
-    /// `garbage`, `content_type` with `value`, `trouble` with `trouble` and `seconds`: what goes wrong in Palette with the
-    /// cluster or the gateway that the request is about), and `op`, `skip`, `count`, `probability`, `deed_done`.
+    /// Injects a fault into future requests that match `method` and `path`, and returns the fault's ID.
+    ///
+    /// In `path`, `*` matches any characters: `/v1/spectroclusters/*`. `kind` selects the fault:
+    ///
+    /// - `refuse`, `reset_after_headers` and `garbage` take no further arguments.
+    /// - `delay` takes `ms`.
+    /// - `status` takes `status`, `retry_after` and `body`.
+    /// - `cut` takes `bytes`.
+    /// - `content_type` takes `value`.
+    /// - `trouble` takes `trouble` and `seconds`. It causes a Palette failure in the cluster or gateway that the
+    ///   request names or creates. For example, `POST /v1/spectroclusters/maas` affects the next new cluster, and
+    ///   `DELETE /v1/spectroclusters/*` affects the next deleted cluster.
+    ///
+    /// `op`, `skip`, `count` and `probability` limit which requests are affected. With `deed_done`, the server
+    /// processes the request even though the response is lost or replaced.
     #[pyo3(signature = (**fault))]
     fn order_fault(&self, py: Python<'_>, fault: Option<&Bound<'_, PyDict>>) -> PyResult<u64> {
         let empty = PyDict::new(py);
@@ -243,18 +265,20 @@ impl Testbed {
         self.with(|running| running.faults().order(fault))
     }
 
-    /// Cancels all faults.
+    /// Removes all injected faults.
     fn clear_faults(&self) -> PyResult<()> {
         self.with(|running| running.faults().clear())
     }
 
-    /// The requests that came, oldest first, without credentials: `method`, `path`, `query`, `headers`, `body`, `status`,
-    /// `fault`, `power_cut` and the times of arrival.
+    /// Returns the requests that the servers received, oldest first, with credentials removed.
+    ///
+    /// Each entry has `method`, `path`, `query`, `headers`, `body`, `status`, `fault`, `power_cut` and the arrival
+    /// times. `power_cut` is the hostname of the running machine that the request powered off without a shutdown.
     fn history<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &self.with(|running| running.history().requests())?)
     }
 
-    /// Lets the next deployment of the machine with this host name fail, with this reason.
+    /// Makes the machine's next deployment fail with the given reason.
     fn fail_next_deploy(
         &self,
         hostname: &Bound<'_, PyAny>,
@@ -265,7 +289,9 @@ impl Testbed {
         self.with(|running| running.region().fail_next_deploy(&hostname, &reason))
     }
 
-    /// Lets a testing script fail on the machine with this host name, with these last words: so many `times`, or until `pass_tests`.
+    /// Makes a MAAS testing script fail on the machine, with `output` as the end of its output.
+    ///
+    /// The script fails `times` times, or until you call `pass_tests()`.
     #[pyo3(signature = (hostname, script, output=None, *, times=None))]
     fn fail_test(
         &self,
@@ -285,42 +311,44 @@ impl Testbed {
         })
     }
 
-    /// Lets all tests of the machine with this host name pass again.
+    /// Makes all testing scripts pass again on the machine.
     fn pass_tests(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         self.with(|running| running.region().pass_tests(&hostname))
     }
 
-    /// Lets all further deployments of the machine with this host name last so long, in simulated seconds or as
-    /// timedelta.
+    /// Sets the duration of the machine's future deployments, in simulated seconds or as a timedelta.
     fn slow_deploy(&self, hostname: &Bound<'_, PyAny>, lasts: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         let lasts = seconds("lasts", lasts)?;
         self.with(|running| running.region().slow_deploy(&hostname, lasts))
     }
 
-    /// Lets the system of the machine with this host name take so long to start, whenever it is switched on from now on:
-    /// simulated seconds, or a timedelta.
+    /// Sets how long the machine takes to boot after each power-on, in simulated seconds or as a timedelta.
     fn slow_start(&self, hostname: &Bound<'_, PyAny>, lasts: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         let lasts = seconds("lasts", lasts)?;
         self.with(|running| running.region().slow_start(&hostname, lasts))
     }
 
-    /// Shuts the system of the machine with this host name down from inside, as `ssh … poweroff` does.
+    /// Shuts the machine down from its operating system, as `ssh … poweroff` would.
     fn shut_down(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         let outcome = self.with(|running| running.region().shut_down(&hostname))?;
         outcome.map_err(refused)
     }
 
-    /// Has Palette offer an upgrade of the gateway, as after a new release.
+    /// Makes Palette offer a gateway upgrade, as it does after a new Palette release.
     fn offer_gateway_upgrade(&self) -> PyResult<()> {
         self.with(|running| running.palette().offer_gateway_upgrade())
     }
 
-    /// The physical disks of the machine with this host name, those included that were deleted from MAAS: `name`, `serial`,
-    /// `size`, `known` to MAAS, whether the content `survived`, what ended it (`wiped_by`) and when (`wiped_at_ms`).
+    /// Returns the machine's physical disks, including disks deleted from MAAS, and whether their data survived.
+    ///
+    /// Each disk has a `name`, `serial` and `size`. `known` is true if MAAS has a record of the disk, and `survived` is
+    /// true if its data is intact. Otherwise, `wiped_by` and `wiped_at_ms` give the cause and the time.
+    ///
+    /// Deploying to disk clears every disk that MAAS knows. Erasing on release clears every physical disk.
     fn disks<'py>(
         &self,
         py: Python<'py>,
@@ -331,29 +359,29 @@ impl Testbed {
         plain(py, &disks.map_err(refused)?)
     }
 
-    /// Writes new data onto all disks of the machine with this host name: `disks` says from now on whether these survive.
+    /// Writes new data to all of the machine's disks. `disks()` then reports whether this data survives.
     fn fill_disks(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
         let hostname = text("hostname", hostname)?;
         let disks = self.with(|running| running.region().fill_disks(&hostname))?;
         disks.map(drop).map_err(refused)
     }
 
-    /// What was not there at the start and is still there; empty when everything was given back.
+    /// Lists the resources that were created or allocated since the start and have not been cleaned up.
     fn leftovers<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         plain(py, &self.with(testbed::Testbed::leftovers)?)
     }
 
-    /// Puts everything back as it was at the start.
+    /// Resets the simulator to its initial state.
     fn reset(&self) -> PyResult<()> {
         self.with(testbed::Testbed::reset)
     }
 
-    /// Stops the servers. A stopped testbed may be stopped again.
+    /// Stops the servers. Has no effect if they are already stopped.
     fn stop(&self, py: Python<'_>) -> PyResult<()> {
         self.ending().block(py).map(drop)
     }
 
-    /// What there is not, with what was meant: `fail_deployment` for `fail_next_deploy`.
+    /// Raises `AttributeError` with a suggestion, such as `fail_next_deploy` for `fail_deployment`.
     fn __getattr__(slf: &Bound<'_, Self>, name: &str) -> PyResult<Py<PyAny>> {
         let near = slf.py().import("palette_maas._near")?;
         let known = slf.get_type().dir()?;
@@ -392,7 +420,7 @@ impl Testbed {
 pub(crate) struct TestbedClock(SimClock);
 
 impl TestbedClock {
-    /// The clock as a client's waiters take it.
+    /// Returns the simulated clock in the form that clients use for waiting.
     pub(crate) fn clock(&self) -> Clock {
         let (now, sleep) = (self.0.clone(), self.0.clone());
         Clock::new(
@@ -407,12 +435,12 @@ impl TestbedClock {
 
 #[pymethods]
 impl TestbedClock {
-    /// The simulated time, in UTC.
+    /// Returns the current simulated time, in UTC.
     fn now<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         datetime(py, self.0.now())
     }
 
-    /// Lets so much simulated time pass at once, in seconds or as timedelta; everything due in it happens.
+    /// Advances the clock by `duration` (seconds or a timedelta), and runs all events that become due.
     fn advance(&self, py: Python<'_>, duration: &Bound<'_, PyAny>) -> PyResult<()> {
         let (clock, duration) = (self.0.clone(), seconds("duration", duration)?);
         let advance = Prepared::new::<(), _>(Progress::default(), async move {
@@ -422,17 +450,17 @@ impl TestbedClock {
         advance.block(py).map(drop)
     }
 
-    /// Stops the simulated clock; only `advance` moves it then.
+    /// Pauses the clock. While it is paused, only `advance()` moves it.
     fn pause(&self) {
         self.0.pause();
     }
 
-    /// Lets the simulated clock go on.
+    /// Resumes the simulated clock after a pause.
     fn resume(&self) {
         self.0.resume();
     }
 
-    /// Simulated seconds per second.
+    /// Simulated seconds per real second.
     #[getter]
     fn speed(&self) -> f64 {
         self.0.speed()
@@ -445,7 +473,7 @@ impl TestbedClock {
 
 static ENVIRONMENT: Mutex<Option<SimClock>> = Mutex::new(None);
 
-/// Sets the clock of clients that the environment describes; without one they go by real time.
+/// Sets the clock for clients created with `from_env()`. Pass `None` to use real time.
 #[pyfunction]
 #[pyo3(signature = (clock))]
 fn set_environment_clock(clock: Option<&Bound<'_, TestbedClock>>) {
@@ -453,13 +481,13 @@ fn set_environment_clock(clock: Option<&Bound<'_, TestbedClock>>) {
     *ENVIRONMENT.lock().unwrap_or_else(PoisonError::into_inner) = clock;
 }
 
-/// The clock of clients that the environment describes.
+/// Returns the clock for clients created with `from_env()`, if one is set.
 pub(crate) fn environment_clock() -> Option<Clock> {
     let clock = ENVIRONMENT.lock().unwrap_or_else(PoisonError::into_inner);
     clock.clone().map(|clock| TestbedClock(clock).clock())
 }
 
-/// Puts classes and functions into the module.
+/// Adds the classes and functions to the Python module.
 pub(crate) fn register(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add_class::<Testbed>()?;
     module.add("TestbedClock", module.py().get_type::<TestbedClock>())?;

@@ -1,13 +1,15 @@
-"""Kubernetes on bare metal: Canonical MAAS, Spectro Cloud Palette, the lifecycle engine and simulated servers.
+"""SDK for Kubernetes on bare metal, with Canonical MAAS and Spectro Cloud Palette.
 
-* `palette_maas.maas`: clients of Canonical MAAS;
-* `palette_maas.palette`: clients of Spectro Cloud Palette;
-* `palette_maas.cluster_api`: clusters as manifests for Cluster API;
-* `palette_maas.lifecycle`: the engine: validate, admit, decide, preview;
-* `palette_maas.testbed`: simulated servers on loopback.
+- `palette_maas.maas`: clients for the MAAS API.
+- `palette_maas.palette`: clients for the Palette API.
+- `palette_maas.driver`: creates, updates and deletes clusters from YAML documents.
+- `palette_maas.pools`: manages machine pools on MAAS, without Palette.
+- `palette_maas.cluster_api`: converts cluster documents to and from Cluster API manifests.
+- `palette_maas.lifecycle`: the engine, which validates and plans changes without any I/O.
+- `palette_maas.testbed`: simulated MAAS and Palette servers for tests.
 
-Every error is an `Error` with a stable `code`. The loggers `palette_maas.maas` and `palette_maas.palette` hear of each
-call at level DEBUG.
+Every exception derives from `Error` and has a stable `code`. The `palette_maas.maas` and `palette_maas.palette` loggers
+record each API call at DEBUG level.
 """
 
 import logging

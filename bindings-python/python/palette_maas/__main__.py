@@ -1,4 +1,4 @@
-"""The command `palette-maas`."""
+"""Entry point of the `palette-maas` CLI."""
 
 import signal
 import sys

@@ -1,4 +1,4 @@
-"""What the generated classes of calls share."""
+"""Base classes and argument checks for the generated API classes."""
 
 from __future__ import annotations
 
@@ -14,20 +14,21 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 
 def checked(method: F) -> F:
-    """Refuses arguments that the method does not have, naming the one that was meant."""
+    """Decorator that rejects unknown keyword arguments and suggests the closest valid name."""
     return cast(F, _checking(method, {}))
 
 
 class Decorator(Protocol):
-    """Leaves the type of a method as it is."""
+    """A decorator that preserves the method's type."""
 
     def __call__(self, method: F, /) -> F: ...
 
 
 def decisive(*names: str, unless: str | None = None) -> Decorator:
-    """As `checked`, for arguments that decide which servers are reached: `None` is refused where it is given for one of them.
+    """Like `checked`, but also rejects an explicit `None` for the arguments that select the server.
 
-    It comes from a variable that is not set, and the environment would decide instead. Beside a value for `unless` it is taken for what it says.
+    Such a `None` usually comes from an unset variable, and would silently fall back to the environment. `None` is
+    accepted if the argument named by `unless` has a value.
     """
 
     def refusing_none(method: F) -> F:
@@ -37,7 +38,7 @@ def decisive(*names: str, unless: str | None = None) -> Decorator:
 
 
 def renamed(**former: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
-    """As `checked`; an argument is also taken by the name that it had in an earlier release: `former="present"`."""
+    """Like `checked`, but also accepts argument names from earlier releases: `old_name="new_name"`."""
     return lambda method: _checking(method, former)
 
 
@@ -75,7 +76,7 @@ def _checking(
 
 
 def keyed(*calls: str) -> Decorator:
-    """As `checked`, for what has to know first which object its calls are about: whoever leaves that out is told the line to write."""
+    """Like `checked`, for methods that return a handle. If the key is omitted, the error shows the correct call."""
 
     def explaining(method: F) -> F:
         accessor = checked(method)
@@ -92,7 +93,7 @@ def _without_keys(line: str, *_arguments: object, **_named: object) -> NoReturn:
 
 
 def _say_where_else(error: BaseException, arguments: tuple[Any, ...], call: str) -> None:
-    """Says where the call stands that was meant, if its arguments are for another one: `machines.deploy("p77gwg")`."""
+    """Adds the correct call to the error if the arguments fit another method, as in `machines.deploy("p77gwg")`."""
     if isinstance(error, (TypeError, errors.InvalidInputError)) and arguments and isinstance(arguments[0], Calls):
         line = arguments[0]._client.elsewhere(type(arguments[0]).__name__, call)
         if line:
@@ -100,7 +101,7 @@ def _say_where_else(error: BaseException, arguments: tuple[Any, ...], call: str)
 
 
 def _forget(traceback: TracebackType | None) -> None:
-    """Clears the local variables of this package's frames. Those of callbacks stay."""
+    """Clears the local variables in this package's traceback frames. Frames of user callbacks are unchanged."""
     while traceback is not None:
         if str(traceback.tb_frame.f_globals.get("__name__")).startswith(f"{__package__}."):
             with suppress(RuntimeError):  # It is still running.
@@ -119,7 +120,7 @@ def _refuse_unset(decisive: tuple[str, ...], given: dict[str, Any], unless: str 
 
 
 def missing(of: object, name: str, elsewhere: Callable[[], str | None]) -> AttributeError:
-    """The error for an attribute that there is not, with the line to write instead if there is one."""
+    """Builds the `AttributeError` for an unknown attribute, with the correct call if there is one."""
     message = f"{type(of).__name__!r} object has no attribute {name!r}"
     if not name.startswith("_") and (line := elsewhere()):
         return AttributeError(f"{message}; write {line}")
@@ -131,7 +132,7 @@ def missing(of: object, name: str, elsewhere: Callable[[], str | None]) -> Attri
 
 
 class Calls:
-    """Calls of a client."""
+    """Base class for a group of API methods."""
 
     __slots__ = ("_client",)
 
@@ -148,12 +149,12 @@ class Calls:
 
 
 class Handle(Calls):
-    """Calls about one object, which is named by its keys."""
+    """Base class for the API methods of one object, which is identified by its keys."""
 
     __slots__ = ("_keys",)
 
     _definition: ClassVar[str]
-    """The name of the class in the definitions."""
+    """The name of this class in the Rust API definitions."""
 
     def __init__(self, client: _native.Client, **keys: Any) -> None:
         super().__init__(client.for_handle())

@@ -1,4 +1,4 @@
-"""What the clients of all APIs share."""
+"""Base classes shared by the MAAS and Palette clients."""
 
 from __future__ import annotations
 
@@ -21,11 +21,14 @@ class _Connected:
 
     @property
     def base_url(self) -> str:
-        """The base of the API."""
+        """The base URL of the API."""
         return self._client.base_url
 
     def with_response_log(self, log: ResponseLog) -> Self:
-        """The same client, closed with this one, which also tells the heads of all answers to `log`."""
+        """Returns a client that records the status and headers of each response in `log`.
+
+        Closing either client closes both.
+        """
         return self._of(self._client.with_response_log(log))
 
     def __repr__(self) -> str:
@@ -47,7 +50,7 @@ class Blocking(_Connected):
         self.close()
 
     def close(self) -> None:
-        """Lets go of the connections; later calls are refused."""
+        """Closes the client's connections. Later calls fail."""
         self._client.close()
 
 
@@ -63,5 +66,5 @@ class Awaited(_Connected):
         await self.aclose()
 
     async def aclose(self) -> None:
-        """Lets go of the connections; later calls are refused."""
+        """Closes the client's connections. Later calls fail."""
         self._client.close()

@@ -1,4 +1,4 @@
-"""The event loop's side of an awaited call."""
+"""Runs native calls from an asyncio event loop."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ T = TypeVar("T")
 
 
 async def drive(call: AwaitedCall) -> Any:
-    """Carries a call out; leaving early, for whatever reason, cancels it."""
+    """Runs a native call to completion. If the coroutine exits early for any reason, the call is cancelled."""
     loop = asyncio.get_running_loop()
     jobs: deque[Callable[[], Awaitable[object] | None]] = deque()
     ended: list[Any] = []
@@ -48,5 +48,5 @@ async def drive(call: AwaitedCall) -> Any:
 
 
 async def done(value: T) -> T:
-    """A coroutine with nothing to wait for."""
+    """A coroutine that returns `value` immediately."""
     return value

@@ -1,4 +1,4 @@
-"""Values that are dicts and have their fields as attributes."""
+"""Dicts whose keys are also attributes."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ T = TypeVar("T")
 
 @dataclass_transform(kw_only_default=True)
 class Data(dict[str, Any]):
-    """A dict whose fields are attributes as well: `plan.steps` is `plan["steps"]`.
+    """A dict whose keys are also attributes: `plan.steps` is the same as `plan["steps"]`.
 
-    A field that was left out has its default. One whose name Python needs itself has an underscore: `event.from_`.
+    An omitted field returns its default. A field named after a Python keyword has a trailing underscore: `event.from_`.
     """
 
     __slots__ = ()
@@ -115,7 +115,7 @@ class Data(dict[str, Any]):
         return _native.in_words(self._of, self) or repr(self)
 
     def _repr_html_(self) -> str | None:
-        """The same for notebooks."""
+        """Renders the value as HTML for Jupyter notebooks."""
         if self._of == "Plan":
             return _html.plan(cast(Any, self))
         words = _native.in_words(self._of, self)
@@ -126,19 +126,19 @@ METHODS = (types.FunctionType, classmethod, staticmethod, property, types.Member
 
 
 def default(value: Any) -> Any:
-    """What a field is that was left out."""
+    """Declares the default value of a field."""
     return value
 
 
 @functools.cache
 def _hints(cls: type[Data]) -> dict[str, Any]:
-    """The types of the fields by their keys."""
+    """Returns the type of each field, keyed by its dict key."""
     hints = typing.get_type_hints(cls).items()
     return {name.removesuffix("_"): hint for name, hint in hints if not name.startswith("_")}
 
 
 def shaped(hint: Any, value: Any) -> Any:
-    """The value with its dicts made what the type says."""
+    """Recursively converts the dicts in `value` to the classes that the type hint names."""
     origin = get_origin(hint)
     if origin in (Union, types.UnionType):
         hint = next((option for option in get_args(hint) if _fits(option, value)), Any)
@@ -173,11 +173,14 @@ def _fits(option: Any, value: Any) -> bool:
 
 
 def given(kind: type[T], value: Any) -> T:
-    """An answer of the native module as a value of this type."""
+    """Converts a result from the native module to the type `kind`."""
     return cast(T, shaped(kind, value))
 
 
 def resolve(names: dict[str, Any]) -> None:
-    """Puts the classes into a module's unions, which name them in quotes: whoever reads annotations elsewhere does not know these names."""
+    """Replaces the quoted class names in a module's union types with the classes.
+
+    Code that reads the annotations from another module cannot resolve the quoted names.
+    """
     unions = {name: value for name, value in names.items() if get_origin(value) is Union}
     names |= typing.get_type_hints(type("Unions", (), {"__annotations__": unions}), names)

@@ -1,4 +1,4 @@
-"""The base of all errors."""
+"""The base class of all exceptions."""
 
 from __future__ import annotations
 
@@ -6,37 +6,49 @@ from typing import TYPE_CHECKING, Any
 
 
 class Error(Exception):
-    """The base of every error of this package.
+    """The base class of every exception that this package raises.
 
-    Its attributes are the same in Rust, Python and Node. No secret is in any of them.
+    Catch a subclass, such as `NotFoundError`, or compare the stable `code`. `hint` suggests a fix, and `retryable`
+    tells you whether a retry may succeed. Errors have the same attributes in Rust, Python and Node, and never contain
+    secrets.
+
+    ```python
+    import palette_maas
+    from palette_maas import maas
+
+    try:
+        maas.Client.from_env().machines.allocate(cpu_count=4096)
+    except palette_maas.Error as error:
+        print(error.code, error.message, error.hint)
+    ```
     """
 
     code: str = ""
-    """The stable code, such as `NOT_FOUND`; of a refusal its own, such as `E_CAPACITY`."""
+    """The stable error code, such as `NOT_FOUND`. A `RefusedError` has a specific code, such as `E_CAPACITY`."""
     message: str = ""
-    """What was wrong, in one sentence."""
+    """A one-sentence description of the problem."""
     hint: str | None = None
-    """What to do about it."""
+    """A suggestion for fixing the problem."""
     operation: str | None = None
-    """The operation, such as `machine.deploy`."""
+    """The name of the operation that failed, such as `machine.deploy`."""
     status: int | None = None
-    """The HTTP status, if there was an answer."""
+    """The HTTP status code, if the server responded."""
     attempts: int = 0
-    """How many attempts were made; 0 if nothing was sent."""
+    """Number of attempts made, or 0 if no request was sent."""
     server_code: str | None = None
-    """The server's own code."""
+    """The error code that the server returned."""
     reference: str | None = None
-    """The server's reference for this answer, to quote to its operators."""
+    """The server's reference ID for this response. Include it when you contact the server's operators."""
     body: str | None = None
-    """The body of the answer after redaction, at most 64 KiB."""
+    """The response body with secrets redacted, limited to 64 KiB."""
     fields: dict[str, list[str]] = {}
-    """Which input fields the server refused, and why."""
+    """Validation messages for the rejected input fields, keyed by field name."""
     details: Any = None
-    """Structured facts, such as a refusal's arguments."""
+    """Structured data about the error, such as the values that caused a `RefusedError`."""
     retry_after: float | None = None
-    """Seconds after which trying again makes sense."""
+    """Seconds to wait before retrying."""
     retryable: bool = False
-    """Whether the same call may succeed later without any change."""
+    """Whether retrying the same call later may succeed."""
 
     if not TYPE_CHECKING:  # Type checkers know the attributes, and what is none.
 

@@ -1,4 +1,4 @@
-"""What `help()` shows of values whose fields stand in a dict."""
+"""Adds field documentation to `help()` for dict-based classes."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 
 
 class Documentation:
-    """A docstring that also lists the fields, which `help()` would not find: they stand in the dict. It is written when somebody reads it."""
+    """A docstring that is built on access and lists the fields, which `help()` cannot find in a dict."""
 
     __slots__ = ("_text",)
 
@@ -29,7 +29,7 @@ class Documentation:
 
 @functools.cache
 def field_docs(cls: Any) -> dict[str, str]:
-    """What the source says below each field; nothing where there is no source."""
+    """Reads each field's docstring from the source code. Returns an empty dict if the source is unavailable."""
     docs: dict[str, str] = {}
     for base in reversed(cls.__mro__[:-2]):
         members = _classes(base.__module__).get(base.__name__, [])

@@ -1,4 +1,4 @@
-"""What a program does for an operation between its events."""
+"""Runs user-provided hooks during a driver operation."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ if TYPE_CHECKING:
     import asyncio
 
 Hook = Callable[[NodeSeen], Union[object, Awaitable[object]]]
-"""Is called with a machine. What it returns makes no difference; if it raises, it is called again later."""
+"""A callback that receives a machine. Its return value is ignored. If it raises, it is called again later."""
 
 _logger = logging.getLogger("palette_maas.driver")
 
 
 def checked(hooks: Mapping[str, Any], awaited: bool, driver: str) -> dict[str, Callable[[NodeSeen], Any]]:
-    """The hooks that were given, if each can be called."""
+    """Returns the hooks that are set, after checking that this driver can call each hook."""
     present = {name: hook for name, hook in hooks.items() if hook is not None}
     for name, hook in present.items():
         if not callable(hook):
@@ -41,7 +41,7 @@ class Hooks:
         self._tasks: set[asyncio.Task[None]] = set()
 
     def answer(self, operation: _native.Operation, question: dict[str, Any]) -> None:
-        """Calls the hook, and goes on when it has returned."""
+        """Calls the requested hook, waits for it to return, and reports the result to the operation."""
         name = question["hook"]
         try:
             outcome = self._hooks[name](given(NodeSeen, question["machine"]))
@@ -56,7 +56,7 @@ class Hooks:
             operation.answer(question["id"], None, ready)
 
     def begin(self, operation: _native.Operation, question: dict[str, Any]) -> None:
-        """Calls the hook while the operation goes on."""
+        """Starts the requested hook in a background task while the operation continues."""
         import asyncio  # As below: whoever imports a driver may never need an event loop.
 
         task = asyncio.get_running_loop().create_task(self._answered(operation, question))
@@ -79,7 +79,7 @@ class Hooks:
             operation.answer(question["id"], None, ready)
 
     def stop(self) -> None:
-        """Cancels what is still under way."""
+        """Cancels the hook tasks that are still running."""
         for task in self._tasks:
             task.cancel()
 

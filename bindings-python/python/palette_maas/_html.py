@@ -1,4 +1,4 @@
-"""How notebooks show what has more to it than its words."""
+"""HTML rendering for Jupyter notebooks."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ if TYPE_CHECKING:
 
 
 def plan(plan: Plan) -> str:
-    """What will be done when and why, with the figures above and what may go wrong below."""
+    """Renders a plan as HTML: the totals, then the steps with their times and reasons, then the risks."""
     peak = ", ".join(f"{pool} {count}" for pool, count in plan.peak_machines.items())
     least = ", ".join(f"{pool} {count}" for pool, count in plan.min_available.items())
     figures = {

@@ -1,4 +1,4 @@
-"""What a program is told when a call is ended before its answer."""
+"""Reports the possible side effects of an interrupted call."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from ._warning import warn
 
 
 def explain(error: BaseException, left: str, unseen: bool) -> None:
-    """Adds what a call may have left behind to the exception that ended it.
+    """Adds a note about an interrupted call's possible side effects to the exception that interrupted it.
 
     Args:
         error: The exception, such as a `KeyboardInterrupt`.
-        left: What the call may have left behind.
-        unseen: Whether programs usually drop such an exception, so that a warning has to say it too.
+        left: A description of the resources that the call may have left behind.
+        unseen: Also emit a warning, because callers usually discard this type of exception.
     """
     add_note = getattr(error, "add_note", None)  # Python 3.11 or newer.
     if add_note:

@@ -1,4 +1,4 @@
-"""Packages whose files are imported when one of their names is first asked for."""
+"""Lazy imports: a package's modules are imported when one of their names is first used."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from ._near import no_attribute
 
 
 def lazy(package: str, files: dict[str, list[str]]) -> tuple[Callable[[str], Any], Callable[[], list[str]]]:
-    """The `__getattr__` and `__dir__` of a package with these names in these files."""
+    """Returns `__getattr__` and `__dir__` for a lazy package. `files` maps each module to the names it exports."""
     places = {name: file for file, names in files.items() for name in names}
 
     def __getattr__(name: str) -> Any:

@@ -1,4 +1,4 @@
-"""What the generated models share, as far as it needs no Rust."""
+"""The pure-Python part of the base class of the generated models."""
 
 from __future__ import annotations
 
@@ -19,14 +19,15 @@ if typing.TYPE_CHECKING:
 else:
 
     class other_name(property):  # noqa: N801
-        """Another name of a field: whoever lists the fields does not meet it."""
+        """An alias for a field. Aliases are omitted when the fields are listed."""
 
 
 class Model(_native.Model):
-    """What a server sent. It never changes.
+    """An immutable object from an API response.
 
-    Fields are attributes, `m["name"]` and `dict(m)` work too. Models with a key, such as a machine's `system_id`, can stand
-    in sets. What is known by its name, such as a zone, equals and prints as that name.
+    Read fields as attributes, as `model["name"]`, or with `dict(model)`. Models that have a key, such as a machine's
+    `system_id`, can be used in sets. A model that is identified by name, such as a zone, equals its name and prints as
+    its name.
     """
 
     __slots__ = ()
@@ -39,7 +40,7 @@ class Model(_native.Model):
         return repr(self) if name is None else name
 
     def _shown(self) -> list[str]:
-        """What tells this object from others, and how it is."""
+        """Returns the identifying fields and the state to show in `repr`."""
         names = set(self._names())
         within = self["metadata"] if "metadata" in names else self
         titles = (within[name] for name in TITLES if name in within)
@@ -76,7 +77,7 @@ class Model(_native.Model):
         return len(self.keys())
 
     def keys(self) -> list[str]:
-        """The names of all fields, also of those that this version does not know."""
+        """Returns the names of all fields, including fields that this version of the package does not recognize."""
         return [*self._names(), *self.extra]
 
     def items(self) -> list[tuple[str, Any]]:
@@ -84,7 +85,7 @@ class Model(_native.Model):
         return [(name, self[name]) for name in self.keys()]
 
     def get(self, name: str, default: Any = None) -> Any:
-        """The field of this name, if there is one."""
+        """Returns the value of the named field, or `default` if there is no such field."""
         return self[name] if name in self else default
 
     @classmethod

@@ -1,4 +1,4 @@
-"""The types of the native module."""
+"""Type stubs for the native extension module."""
 
 import builtins
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Mapping, Sequence
@@ -17,19 +17,19 @@ _Seconds = float | timedelta | None
 __version__: str
 
 ANY: Any
-"""In the place of a condition: nothing is said, so anything will do."""
+"""Pass this as a filter or constraint to match any value, as if you had omitted the argument."""
 KEEP: Any
-"""In the place of a new value: nothing is said, so the old one stays."""
+"""Pass this in an update to keep the current value, as if you had omitted the argument."""
 
 def unknown(name: str, known: builtins.list[str], method: str = "") -> NoReturn:
-    """Refuses an argument that there is not."""
+    """Raises `InvalidInputError` for an unknown argument name, and suggests the closest known name."""
 
 def node_pool_options(pool: Model) -> Any:
-    """The options that leave a node pool of Palette as it is."""
+    """Returns the update options that match a Palette node pool's current settings."""
 
 @final
 class Client:
-    """The connection to one server. Its calls block, or are coroutines if it is `awaited`."""
+    """A connection to a MAAS or Palette server. Calls block, or return coroutines if `awaited` is set."""
 
     @staticmethod
     def maas(
@@ -66,14 +66,14 @@ class Client:
 
 @final
 class Pages:
-    """One walk through a list that comes in pages."""
+    """A cursor over a paginated list."""
 
     def next(self) -> Any:
-        """What is there already, or `None` at the end."""
+        """Returns the next batch of items, or `None` at the end of the list."""
 
 @disjoint_base
 class Model:
-    """What a server sent."""
+    """An immutable object from an API response."""
 
     def __new__(cls, model: Model) -> Self: ...
     def _get(self, name: str) -> _R: ... # type: ignore[type-var]  # pyright: ignore[reportInvalidTypeVarUse]
@@ -82,17 +82,17 @@ class Model:
     def _elsewhere(self, function: str) -> str | None: ...
     @property
     def extra(self) -> dict[str, Any]:
-        """Fields that this version does not know, as they came."""
+        """Response fields that this version of the package does not recognize, unchanged."""
     def to_dict(self) -> dict[str, Any]:
-        """All fields as plain data, which `json.dumps` takes: times are text, models dicts."""
+        """Returns all fields as a JSON-serializable dict. Timestamps become strings and nested models become dicts."""
     def to_json(self) -> str:
-        """The same as JSON text."""
+        """Returns all fields as JSON text."""
     @classmethod
     def from_dict(cls, fields: Mapping[str, Any]) -> Self:
-        """Makes a model of plain data, such as `to_dict()` gives."""
+        """Creates a model from a dict, such as the result of `to_dict()`."""
     @classmethod
     def from_json(cls, text: str) -> Self:
-        """Makes a model of JSON text."""
+        """Creates a model from JSON text."""
     def __eq__(self, other: object, /) -> bool: ...
     def __lt__(self, other: object, /) -> bool: ...
     def __le__(self, other: object, /) -> bool: ...
@@ -104,10 +104,10 @@ class Model:
 
 @final
 class Secret(Generic[_T]):
-    """A secret, such as a kubeconfig. It prints as `***`; only `expose()` reads it."""
+    """A secret value, such as a kubeconfig. It prints as `***`; call `expose()` to read it."""
 
     def expose(self) -> _T:
-        """The value in clear. Do not print or store it."""
+        """Returns the secret in plain text. Do not log or store the result."""
     @classmethod
     def __get_pydantic_core_schema__(cls, _source: Any, _handler: Any) -> Any: ...
     @classmethod
@@ -115,9 +115,10 @@ class Secret(Generic[_T]):
 
 @final
 class List(Sequence[_T]):
-    """What a call that lists returned: a sequence.
+    """The sequence of items that a list call returns.
 
-    Elements that could not be read are in `unreadable`, with their place and reason; the others are there.
+    An item that cannot be decoded is omitted. `unreadable` has an error for each omitted item, with its position and
+    the reason.
     """
 
     def __len__(self) -> int: ...
@@ -131,12 +132,12 @@ class List(Sequence[_T]):
     def __eq__(self, other: object, /) -> bool: ...
     def __reduce__(self) -> tuple[Any, ...]: ...
     def index(self, value: Any) -> int: # type: ignore[override]
-        """The place of the first element that equals this one."""
+        """Returns the index of the first item that equals `value`."""
     def count(self, value: Any) -> int:
-        """How many elements equal this one."""
+        """Returns the number of items that equal `value`."""
     @property
     def unreadable(self) -> builtins.list[Error]:
-        """The errors of the elements that could not be read."""
+        """One error for each item in the response that could not be decoded."""
     @classmethod
     def __get_pydantic_core_schema__(cls, source: Any, handler: Any) -> Any: ...
     @classmethod
@@ -144,82 +145,82 @@ class List(Sequence[_T]):
 
 @final
 class WaitProgress:
-    """One look of a waiter, told as it happens."""
+    """A progress report, sent after each poll while a call waits for a state."""
 
     @property
     def subject(self) -> str:
-        """What is waited for."""
+        """A description of what the call is waiting for."""
     @property
     def state(self) -> str:
-        """The state that was seen, or the error of a look that failed and will be repeated."""
+        """The observed state, or the error message if this poll failed and will be retried."""
     @property
     def changed(self) -> bool:
-        """Whether the state differs from the look before."""
+        """Whether the state has changed since the previous poll."""
     @property
     def looks(self) -> int:
-        """Looks so far, this one included."""
+        """Number of polls so far, including this poll."""
     @property
     def elapsed(self) -> float:
-        """Seconds since waiting began, on the waiter's clock."""
+        """Seconds since the wait started, measured on the client's clock."""
     def __eq__(self, other: object, /) -> bool: ...
 
 @final
 class ResponseMeta:
-    """The head of an answer, without secrets."""
+    """The status, headers and timing of an HTTP response, with secrets redacted."""
 
     @property
     def operation(self) -> str:
-        """The operation, such as `machine.deploy`."""
+        """The name of the operation that sent the request, such as `machine.deploy`."""
     @property
     def status(self) -> int:
         """The HTTP status."""
     @property
     def headers(self) -> dict[str, str]:
-        """The headers, names in lower case."""
+        """The response headers, with lowercase names."""
     @property
     def attempts(self) -> int:
-        """How many attempts were made until this answer."""
+        """Number of attempts up to and including this response."""
     @property
     def elapsed(self) -> float:
-        """Seconds from the beginning of this attempt until the head arrived."""
+        """Seconds from the start of this attempt until the response headers arrived."""
     def __eq__(self, other: object, /) -> bool: ...
 
 @final
 class ResponseLog:
-    """Collects the heads of the answers to the calls of `client.with_response_log(log)`."""
+    """Records the status and headers of each response. Attach it with `client.with_response_log(log)`."""
 
     def __new__(cls) -> ResponseLog: ...
     @property
     def last(self) -> ResponseMeta | None:
-        """The head of the latest answer; `None` before the first."""
+        """The most recent response, or `None` if no response has arrived yet."""
     @property
     def all(self) -> builtins.list[ResponseMeta]:
-        """The heads of all answers, those of attempts that were repeated included, in order of arrival."""
+        """All responses in order of arrival, including responses to attempts that were retried."""
 
 @final
 class Response:
-    """The answer to a call of any kind. Its `repr` does not show the body, which may be secret."""
+    """The raw response from `client.call()`. Its `repr` omits the body, which may contain secrets."""
 
     @property
     def status(self) -> int:
         """The HTTP status."""
     @property
     def headers(self) -> dict[str, str]:
-        """The headers, names in lower case, without secrets."""
+        """The response headers, with lowercase names and with secrets redacted."""
     @property
     def attempts(self) -> int:
-        """How many attempts were made."""
+        """Number of attempts that the request took."""
     @property
     def body(self) -> bytes:
-        """The body as it came."""
+        """The raw response body."""
     def text(self) -> str:
-        """The body as text."""
+        """Returns the response body as text."""
     def json(self) -> Any:
-        """The body, read as JSON."""
+        """Parses the response body as JSON."""
 
 @final
 class AwaitedCall:
-    """A call between a coroutine and the runtime."""
+    """Connects a Python coroutine to a call that runs on the Rust runtime."""
 
     def start(self, post: Callable[[Callable[[], Awaitable[object] | None]], object], settle: Callable[[Any], None]) -> None: ...
     def interrupt(self) -> str | None: ...
@@ -227,59 +228,65 @@ class AwaitedCall:
 
 @final
 class Driver:
-    """A driver over two clients."""
+    """The native driver behind `Driver` and `PoolDriver`."""
 
     def __new__(
         cls, maas: Client, palette: Client | None, awaited: bool, watch: dict[str, int], endpoint: str | None, key: str | None
     ) -> Driver: ...
     @staticmethod
     def cluster_api(maas: Client, awaited: bool, watch: dict[str, int], management: dict[str, str]) -> Driver:
-        """A driver over MAAS and a management cluster of Cluster API."""
+        """Creates a driver from a MAAS client and a Cluster API management cluster."""
     def ask(self, name: str, given: Any) -> Any:
-        """Answers a question."""
+        """Calls a driver method that returns a single result, such as `check` or `preview`, by name."""
     def kubeconfig(self, cluster: str) -> Any:
-        """The kubeconfig of the cluster of this name."""
+        """Returns the kubeconfig of the named cluster."""
     def start(self, name: str, given: Any, hooks: list[str] = ..., limits: Any = None) -> Operation:
-        """Begins an operation, which asks questions for these hooks, and has these limits: `timeout_ms`, `agreed` and `max_lost`."""
+        """Starts an operation by name.
+
+        `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `agreed` and `max_lost`.
+        """
 
 @final
 class Operation:
-    """An operation under way. It works while it is asked for its next event or for its result."""
+    """A running driver operation. It only makes progress during `next` or `finish`."""
 
     def answer(self, question: int, failure: str | None, ready: bool = True) -> None:
-        """Answers a question: with why the hook failed, or whether the machine is ready."""
+        """Reports the result of a hook call: the error message if the hook failed, or whether the machine is ready."""
     def next(self, awaited: bool) -> Any:
-        """What happens next, or `{"question": …}`; nothing at the end."""
+        """Returns the next event, a hook request (`{"question": …}`), or `None` when the operation has finished."""
     def finish(self, awaited: bool) -> Any:
-        """Runs to the end and gives the result, once."""
+        """Runs the operation to completion and returns its result. Can be called only once."""
     @property
     def created(self) -> Any:
-        """What exists by now because of it, or may exist."""
+        """The resources that this operation has created so far.
+
+        Includes resources that may exist because the outcome of a request is unknown.
+        """
     def left(self) -> str:
-        """What it leaves if it is stopped now, in words; empty if that is nothing."""
+        """Describes the resources that would be left behind if the operation stopped now. Empty if there are none."""
     def stop(self) -> None:
-        """Stops it where it is."""
+        """Stops the operation without rolling anything back."""
 
 def run_command(program: Sequence[str], arguments: Sequence[str]) -> int:
-    """Runs the command `palette-maas` and gives its exit code; `program` is what starts it again."""
+    """Runs the `palette-maas` CLI and returns its exit code. `program` is the command that relaunches the CLI."""
 
 def document_text(bytes: bytes, file: str) -> str:
-    """The text of a document's file, in the encodings in which editors save it."""
+    """Decodes the bytes of a document file, detecting the text encodings that editors commonly use."""
 
 def read_document(kind: str, source: str, file: str) -> Any:
-    """The values of the cluster document in a YAML text, and its warnings."""
+    """Parses a document of the given kind from YAML, and returns its fields and warnings."""
 
 def write_document(kind: str, fields: Any) -> str:
-    """The YAML text of a document's values."""
+    """Serializes the fields of a document to YAML."""
 
 def cluster_api(name: str, given: Any) -> Any:
-    """Manifests of a document, or the document of manifests, with its warnings."""
+    """Converts a document to Cluster API manifests, or manifests to a document. The result includes warnings."""
 
 def in_words(kind: str, value: Any) -> str | None:
-    """What Rust prints of a value of this type; nothing if it has no words for it."""
+    """Formats a value of the named type for display, as Rust does. Returns `None` if the type has no text form."""
 
 def set_environment_clock(clock: TestbedClock | None) -> None:
-    """Sets the clock of clients that the environment describes; without one they go by real time."""
+    """Sets the clock for clients created with `from_env()`. Pass `None` to use real time."""
 
 def start(
     *,
@@ -292,47 +299,59 @@ def start(
     healthy: bool = ...,
     machines: int = ...,
 ) -> Testbed:
-    """Starts the simulated servers on loopback.
-
-    `speed` is in simulated seconds per second, `seed` that of everything random, `start_time` a datetime with a time
-    zone; `healthy` repairs the machines that fail in the recorded region, which has so many `machines`.
-    """
+    """Starts the simulated servers on loopback. See `palette_maas.testbed.start()` for the arguments."""
 
 @final
 class Testbed:
-    """Running simulated servers. Leaving the `with` block stops them."""
+    """Simulated MAAS and Palette servers for tests, running on loopback.
+
+    Create a testbed with `testbed.start()`. Leaving the `with` block stops it. Pass its `clock` to your clients, so
+    that a deployment takes seconds. You can inject faults, inspect the request history and check for leftover
+    resources.
+
+    ```python
+    from palette_maas import maas, testbed
+
+    with testbed.start(speed=1000, healthy=True) as bed:
+        client = maas.Client(bed.maas_url, bed.maas_api_key, clock=bed.clock)
+        machine = client.machines.allocate()
+        print(bed.leftovers())  # Lists the allocated machine.
+        client.machine(machine).release(wait=True)
+        assert bed.leftovers() == []
+    ```
+    """
 
     def _environment(self) -> dict[str, str]: ...
     @property
     def maas_url(self) -> str:
-        """The base URL of the MAAS region."""
+        """The URL of the simulated MAAS region."""
     @property
     def maas_api_key(self) -> str:
-        """The API key of the region's administrator `admin`."""
+        """The MAAS API key of the `admin` user."""
     @property
     def maas_user_api_key(self) -> str:
-        """The API key of `user1`, who is not an administrator."""
+        """The MAAS API key of `user1`, a non-admin user."""
     @property
     def palette_url(self) -> str:
-        """The base URL of Palette."""
+        """The URL of the simulated Palette API."""
     @property
     def palette_api_key(self) -> str:
-        """The key that goes into Palette's header `ApiKey`."""
+        """The Palette API key, which is sent in the `ApiKey` header."""
     @property
     def palette_users(self) -> list[dict[str, str]]:
-        """Everybody who can log in to Palette: one user for each role, with `role`, `email`, `password` and `api_key`."""
+        """The simulated Palette users, one per role. Each has a `role`, `email`, `password` and `api_key`."""
     @property
     def palette_project_uid(self) -> str:
-        """The uid of Palette's one project, `Default`."""
+        """The UID of the simulated Palette project, `Default`."""
     @property
     def palette_gateway_uid(self) -> str:
-        """The uid of Palette's one private cloud gateway."""
+        """The UID of the simulated private cloud gateway."""
     @property
     def ca_pem(self) -> str | None:
-        """The certificate of the testbed's own authority in PEM, if it serves HTTPS."""
+        """The testbed's CA certificate in PEM format, if the testbed serves HTTPS."""
     @property
     def clock(self) -> TestbedClock:
-        """The simulated clock. Give it to clients, so that they wait in simulated time."""
+        """The simulated clock. Pass it to your clients so that they wait in simulated time."""
     def order_fault(
         self,
         *,
@@ -361,51 +380,63 @@ class Testbed:
         ] = ...,
         seconds: int = ...,
     ) -> int:
-        """Orders a fault for requests to come and returns its number.
+        """Injects a fault into future requests that match `method` and `path`, and returns the fault's ID.
 
-        `path` is that of the requests, in which `*` stands for anything: `/v1/spectroclusters/*`. A `trouble` strikes the
-        cluster or the gateway that the request names or creates: an order for `POST /v1/spectroclusters/maas` strikes the
-        next new cluster, one for `DELETE /v1/spectroclusters/*` the next that is deleted.
+        In `path`, `*` matches any characters: `/v1/spectroclusters/*`. `kind` selects the fault:
+
+        - `refuse`, `reset_after_headers` and `garbage` take no further arguments.
+        - `delay` takes `ms`.
+        - `status` takes `status`, `retry_after` and `body`.
+        - `cut` takes `bytes`.
+        - `content_type` takes `value`.
+        - `trouble` takes `trouble` and `seconds`. It causes a Palette failure in the cluster or gateway that the
+          request names or creates. For example, `POST /v1/spectroclusters/maas` affects the next new cluster, and
+          `DELETE /v1/spectroclusters/*` affects the next deleted cluster.
+
+        `op`, `skip`, `count` and `probability` limit which requests are affected. With `deed_done`, the server
+        processes the request even though the response is lost or replaced.
         """
     def clear_faults(self) -> None:
-        """Cancels all faults."""
+        """Removes all injected faults."""
     def history(self) -> list[dict[str, Any]]:
-        """The requests that came, oldest first, without credentials.
+        """Returns the requests that the servers received, oldest first, with credentials removed.
 
-        `power_cut` is the host name of a machine whose running system lost its power by the request.
+        Each entry has `method`, `path`, `query`, `headers`, `body`, `status`, `fault`, `power_cut` and the arrival
+        times. `power_cut` is the hostname of the running machine that the request powered off without a shutdown.
         """
     def fail_next_deploy(self, hostname: str, reason: str) -> None:
-        """Lets the next deployment of the machine with this host name fail, with this reason."""
+        """Makes the machine's next deployment fail with the given reason."""
     def fail_test(self, hostname: str, script: str, output: str | None = None, *, times: int | None = None) -> None:
-        """Lets a testing script fail on the machine with this host name, with these last words.
+        """Makes a MAAS testing script fail on the machine, with `output` as the end of its output.
 
-        It fails so many `times`, or until `pass_tests`.
+        The script fails `times` times, or until you call `pass_tests()`.
         """
     def pass_tests(self, hostname: str) -> None:
-        """Lets all tests of the machine with this host name pass again."""
+        """Makes all testing scripts pass again on the machine."""
     def slow_deploy(self, hostname: str, lasts: float | timedelta) -> None:
-        """Lets all further deployments of the machine with this host name last so long."""
+        """Sets the duration of the machine's future deployments, in simulated seconds or as a timedelta."""
     def slow_start(self, hostname: str, lasts: float | timedelta) -> None:
-        """Lets the system of the machine with this host name take so long to start, whenever it is switched on from now on."""
+        """Sets how long the machine takes to boot after each power-on, in simulated seconds or as a timedelta."""
     def shut_down(self, hostname: str) -> None:
-        """Shuts the system of the machine with this host name down from inside, as `ssh … poweroff` does."""
+        """Shuts the machine down from its operating system, as `ssh … poweroff` would."""
     def offer_gateway_upgrade(self) -> None:
-        """Has Palette offer an upgrade of the gateway, as after a new release."""
+        """Makes Palette offer a gateway upgrade, as it does after a new Palette release."""
     def disks(self, hostname: str) -> list[dict[str, Any]]:
-        """The physical disks of the machine with this host name, and whether their content survived.
+        """Returns the machine's physical disks, including disks deleted from MAAS, and whether their data survived.
 
-        Those are among them that were deleted from MAAS. Each has its `name`, `serial` and `size`, whether it is `known` to
-        MAAS, whether its content `survived`, and otherwise what ended that (`wiped_by`) and when (`wiped_at_ms`). MAAS clears
-        all disks that it knows when it installs a system to disk, and erases all that there are for a release.
+        Each disk has a `name`, `serial` and `size`. `known` is true if MAAS has a record of the disk, and `survived` is
+        true if its data is intact. Otherwise, `wiped_by` and `wiped_at_ms` give the cause and the time.
+
+        Deploying to disk clears every disk that MAAS knows. Erasing on release clears every physical disk.
         """
     def fill_disks(self, hostname: str) -> None:
-        """Writes new data onto all disks of the machine with this host name: `disks` says from now on whether these survive."""
+        """Writes new data to all of the machine's disks. `disks()` then reports whether this data survives."""
     def leftovers(self) -> list[dict[str, str]]:
-        """What was not there at the start and is still there; empty when everything was given back."""
+        """Lists the resources that were created or allocated since the start and have not been cleaned up."""
     def reset(self) -> None:
-        """Puts everything back as it was at the start."""
+        """Resets the simulator to its initial state."""
     def stop(self) -> None:
-        """Stops the servers. A stopped testbed may be stopped again."""
+        """Stops the servers. Has no effect if they are already stopped."""
     def __enter__(self) -> Testbed: ...
     def __exit__(self, *_error: object) -> None: ...
     def __aenter__(self) -> Coroutine[Any, Any, Testbed]: ...
@@ -416,49 +447,56 @@ class TestbedClock:
     """The simulated clock."""
 
     def now(self) -> datetime:
-        """The simulated time, in UTC."""
+        """Returns the current simulated time, in UTC."""
     def advance(self, duration: float | timedelta) -> None:
-        """Lets so much simulated time pass at once, in seconds or as timedelta; everything due in it happens."""
+        """Advances the clock by `duration` (seconds or a timedelta), and runs all events that become due."""
     def pause(self) -> None:
-        """Stops the simulated clock; only `advance` moves it then."""
+        """Pauses the clock. While it is paused, only `advance()` moves it."""
     def resume(self) -> None:
-        """Lets the simulated clock go on."""
+        """Resumes the simulated clock after a pause."""
     @property
     def speed(self) -> float:
-        """Simulated seconds per second."""
+        """Simulated seconds per real second."""
 
 def validate(desired: object) -> Any:
-    """What is wrong or doubtful about what is wanted, without a look at the world."""
+    """Validates a desired state on its own, without the observed state, and returns any errors and warnings."""
 
 def validate_json(desired: str) -> str:
-    """Like `validate`, from JSON text to canonical JSON text."""
+    """Like `validate`, but takes JSON text and returns canonical JSON text."""
 
 def admit(request: object, world: object) -> Any:
-    """Judges a user's request. Raises `RefusedError` with the refusal's own code (`E_…`) and its facts in `details`."""
+    """Checks whether a request is allowed in the cluster's current state (`world`).
+
+    Raises:
+        RefusedError: The request is not allowed. `code` gives the reason (`E_…`), and `details` has the related data.
+    """
 
 def admit_json(request: str, world: str) -> str:
-    """Like `admit`, from JSON text to canonical JSON text."""
+    """Like `admit`, but takes JSON text and returns canonical JSON text."""
 
 def decide(world: object) -> Any:
-    """What to do now, why, and when to ask again."""
+    """Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again."""
 
 def decide_json(world: str) -> str:
-    """Like `decide`, from JSON text to canonical JSON text."""
+    """Like `decide`, but takes JSON text and returns canonical JSON text."""
 
 def preview(world: object, request: object = ..., options: object = ...) -> Any:
-    """What will happen, step by step, before it is done; without a request, what is going on already."""
+    """Returns the step-by-step plan for a request, without running it.
+
+    If you omit the request, returns the plan for the changes that are already in progress.
+    """
 
 def preview_json(world: str, request: str | None = ..., options: str | None = ...) -> str:
-    """Like `preview`, from JSON text to canonical JSON text."""
+    """Like `preview`, but takes JSON text and returns canonical JSON text."""
 
 def plan_network(input: object) -> Any:
-    """How many addresses are needed, and which ranges clash."""
+    """Calculates how many IP addresses are needed, and finds overlapping address ranges."""
 
 def plan_network_json(input: str) -> str:
-    """Like `plan_network`, from JSON text to canonical JSON text."""
+    """Like `plan_network`, but takes JSON text and returns canonical JSON text."""
 
 def rebuilds(before: object, after: object) -> Any:
-    """For each pool of the second document, whether going there from the first replaces its nodes, and why."""
+    """Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool."""
 
 def rebuilds_json(before: str, after: str) -> str:
-    """Like `rebuilds`, from JSON text to canonical JSON text."""
+    """Like `rebuilds`, but takes JSON text and returns canonical JSON text."""

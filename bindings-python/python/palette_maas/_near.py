@@ -1,4 +1,4 @@
-"""The name that somebody meant who wrote another one."""
+""""Did you mean" suggestions for unknown attribute names."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 
 def no_attribute(of: str, name: str, known: Iterable[str]) -> AttributeError:
-    """The error for an attribute that there is not. Python itself only suggests what differs by a few letters."""
+    """Builds an `AttributeError` that suggests a similar name. Python's own suggestions only cover small typos."""
     import difflib
 
     near = difflib.get_close_matches(name, [it for it in known if not it.startswith("_")], n=1)

@@ -1,4 +1,4 @@
-"""Lists that come in pages."""
+"""Paginated lists."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ class _Asked(Generic[T]):
     __slots__ = ("_client", "_name", "_arguments", "_timeout", "unreadable")
 
     unreadable: list[Error]
-    """The errors of the elements that the latest loop could not read; it passed them over."""
+    """One error for each item that the most recent iteration skipped because it could not be decoded."""
 
     def __init__(self, client: Client, name: str, arguments: dict[str, Any], timeout: Any) -> None:
         self._client, self._name, self._arguments, self._timeout = client, name, arguments, timeout
@@ -26,7 +26,7 @@ class _Asked(Generic[T]):
 
 
 class Pages(_Asked[T]):
-    """A list that comes in pages: a `for` loop asks for one after the other. Each loop begins anew."""
+    """A paginated list. A `for` loop fetches the pages as needed. Each new loop starts from the first page."""
 
     __slots__ = ()
 
@@ -38,12 +38,12 @@ class Pages(_Asked[T]):
             yield from page
 
     def __bool__(self) -> bool:
-        """Whether there is anything in it, which takes one request."""
+        """Returns whether the list has any items. Sends one request."""
         return next(iter(self), None) is not None
 
 
 class AsyncPages(_Asked[T]):
-    """A list that comes in pages: an `async for` loop asks for one after the other, `await` for all at once."""
+    """A paginated list. Use `async for` to fetch the pages as needed, or `await` to fetch all items."""
 
     __slots__ = ()
 

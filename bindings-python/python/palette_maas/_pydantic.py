@@ -1,4 +1,4 @@
-"""What pydantic, and so FastAPI, needs to know of this package's objects. It is imported only when pydantic asks."""
+"""Support for pydantic and FastAPI. This module is imported only when pydantic requests a schema."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ._typing import TypedDict
 
 
 def of_object(cls: type[Any], load: Callable[[Any], Any], dump: Callable[[Any], Any]) -> core_schema.CoreSchema:
-    """An object of this class, or a dict of which `load` makes one; it is written as what `dump` gives."""
+    """Builds a schema that accepts an instance of `cls`, or a dict passed to `load`, and serializes with `dump`."""
 
     def taken(value: Any) -> Any:
         if isinstance(value, cls):
@@ -36,7 +36,7 @@ def of_object(cls: type[Any], load: Callable[[Any], Any], dump: Callable[[Any], 
 
 
 def described(cls: type[Any], fields: Mapping[str, tuple[Any, str | None]], handler: GetJsonSchemaHandler) -> JsonSchemaValue:
-    """The JSON Schema of an object with these fields: their types and what they mean."""
+    """Builds the JSON Schema of an object from the types and descriptions of its fields."""
     hints: dict[str, Any] = {name: Annotated[hint, Field(description=doc)] for name, (hint, doc) in fields.items()}
     # What a program writes out has every field; what it takes in may leave some out.
     shape = TypedDict(f"{cls.__name__}Fields", hints, total=handler.mode == "serialization")  # type: ignore[misc]
@@ -45,7 +45,7 @@ def described(cls: type[Any], fields: Mapping[str, tuple[Any, str | None]], hand
 
 
 def of_list(source: Any, handler: GetCoreSchemaHandler) -> core_schema.CoreSchema:
-    """A list as calls return it stays what it is; any other becomes a plain one."""
+    """Builds a schema that keeps a `List` unchanged and converts other input to a plain list."""
     elements = core_schema.list_schema(handler.generate_schema((typing.get_args(source) or (Any,))[0]))
 
     def taken(value: Any, check: core_schema.ValidatorFunctionWrapHandler) -> Any:
@@ -60,5 +60,5 @@ def of_list(source: Any, handler: GetCoreSchemaHandler) -> core_schema.CoreSchem
 
 
 def of_secret(cls: type[Any]) -> core_schema.CoreSchema:
-    """A secret is taken as it is and written masked."""
+    """Builds a schema that accepts a `Secret` unchanged and masks it when serializing."""
     return core_schema.is_instance_schema(cls, serialization=core_schema.to_string_ser_schema())

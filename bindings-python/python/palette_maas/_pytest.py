@@ -1,4 +1,4 @@
-"""The pytest plugin: a fixture with simulated servers for the tests of programs that use this library."""
+"""A pytest plugin that provides the `testbed` fixture, for testing code that uses this package."""
 
 from __future__ import annotations
 
@@ -17,9 +17,10 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.fixture
 def testbed(request: pytest.FixtureRequest) -> Generator[Testbed]:
-    """Simulated MAAS and Palette servers, new for each test, which clients made with `from_env()` reach.
+    """Starts fresh simulated MAAS and Palette servers for each test. Clients from `from_env()` connect to them.
 
-    An hour takes four seconds. `@pytest.mark.testbed(speed=1, seed=7)` changes the options of `palette_maas.testbed.start()`.
+    A simulated hour takes about four seconds. To pass options to `palette_maas.testbed.start()`, use a marker:
+    `@pytest.mark.testbed(speed=1, seed=7)`.
     """
     from . import testbed
 

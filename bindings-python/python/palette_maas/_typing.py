@@ -1,4 +1,4 @@
-"""What `typing` has since Python 3.11, for annotations that are read while a program runs."""
+"""Backports from Python 3.11's `typing`, for annotations that are evaluated at run time."""
 
 import sys
 from typing import TYPE_CHECKING

@@ -1,4 +1,4 @@
-"""Warnings, told of the line of the program that made the call."""
+"""Warnings that are attributed to the caller's source line."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ ASYNCIO = os.path.join(os.path.dirname(os.__file__), "asyncio") + os.sep
 
 
 def warn(message: str, category: type[Warning] = UserWarning) -> None:
-    """Warns of the nearest line that is neither ours nor the event loop's.
+    """Emits a warning at the nearest stack frame outside this package and asyncio.
 
-    Without a registry each call is named, not only the first from a line.
+    No warning registry is used, so every call warns, not only the first call from each line.
     """
     frame = inspect.currentframe()
     while frame and frame.f_back and frame.f_code.co_filename.startswith((PACKAGE, ASYNCIO)):

@@ -1,4 +1,4 @@
-"""Clusters through Cluster API and its provider for MAAS, without Palette: documents as manifests, and back.
+"""Converts cluster documents to and from Cluster API manifests for the MAAS provider. Does not need Palette.
 
 ```python
 from palette_maas import cluster_api
@@ -25,26 +25,30 @@ __all__ = ["Manifests", "check", "document", "manifests"]
 
 
 def manifests(document: Document, *, namespace: str | None = None, earlier: str | None = None) -> Manifests:
-    """Writes a cluster as manifests for `kubectl apply -f`, Argo or Flux. Asks no server.
+    """Generates Cluster API manifests for `kubectl apply -f`, Argo CD or Flux. Sends no requests.
 
-    Addons that the document names as files are read; they lie beside it. What Cluster API cannot carry out is in `warnings`.
-    Raises `InvalidInputError` where the cluster would get other machines than those described, or never start;
-    `details["problems"]` has every reason.
+    Add-on files are read relative to the document. The result's `warnings` lists the settings that Cluster API does not
+    support.
 
     Args:
-        document: The cluster. With `managed_by: cluster_api` it needs neither cluster profile nor cloud account.
-        namespace: The namespace of all objects, which has to exist. By default it is the one into which they are applied.
-        earlier: The text of the manifests that are in use, in YAML or JSON. What means the same there stays as it is, so that no machine is
-            replaced for another comment of an SSH key or another order of a list.
+        document: The cluster document. With `managed_by: cluster_api`, it needs no cluster profile or cloud account.
+        namespace: The namespace for all objects, which must exist. Default: the namespace that you apply them to.
+        earlier: The manifests that are currently applied, as YAML or JSON text. Equivalent values are kept as they are,
+            so that a changed SSH key comment or a reordered list does not replace machines.
+
+    Raises:
+        InvalidInputError: The cluster would never start, or would get machines that do not match the document.
+            `details["problems"]` lists every reason.
     """
     options = {"namespace": namespace, "earlier": earlier}
     return given(Manifests, _native.cluster_api("manifests", [_written(document), options]))
 
 
 def document(manifests: str, *, file: str = "manifests") -> ClusterDocument:
-    """Reads the manifests of a cluster, in YAML or JSON, into a document.
+    """Converts a cluster's Cluster API manifests, in YAML or JSON, to a document.
 
-    Its `warnings` name what the manifests say and a document has no place for. Mistakes are said to be in `file`.
+    The document's `warnings` lists the settings that a document cannot express. `file` is the file name to show in
+    error messages.
     """
     read = _native.cluster_api("document", [manifests, file])
     found: Any = ClusterDocument._shaped(read["document"])
@@ -57,10 +61,14 @@ def check(document: Document, maas: maas.Client) -> Preflight: ...
 @overload
 def check(document: Document, maas: maas.AsyncClient) -> Awaitable[Preflight]: ...
 def check(document: Document, maas: maas.Client | maas.AsyncClient) -> Preflight | Awaitable[Preflight]:
-    """Asks MAAS whether it has what the manifests of a cluster need, and changes nothing.
+    """Checks that MAAS has everything that the cluster's manifests need. Changes nothing.
 
-    That is the image, with the wanted Kubernetes version by its name; enough free machines that the provider would take; zones, resource pools and
-    the domain; and an administrator's key. Give it the key that the provider uses.
+    Pass a client with the API key that the provider uses. The checks are:
+
+    - The image exists, and its name matches the Kubernetes version.
+    - Enough free machines match the provider's allocation constraints.
+    - The zones, resource pools and domain exist.
+    - The API key belongs to an admin.
     """
     try:
         client = maas._client

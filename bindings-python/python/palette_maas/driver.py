@@ -1,4 +1,7 @@
-"""Clusters on bare metal: checked, created, rolled and deleted.
+"""Checks, creates, updates and deletes Kubernetes clusters on MAAS machines.
+
+A document is a YAML file that describes a cluster or a gateway. A `Driver` compares a document with the running cluster
+and applies the difference.
 
 ```python
 import os
@@ -137,7 +140,7 @@ _MAX_FILE_BYTES = 32 * 1024 * 1024
 
 
 class _Document:
-    """What documents have in common, whatever they describe."""
+    """Base class of the cluster, gateway and machine pool documents."""
 
     __slots__ = ()
 
@@ -145,9 +148,11 @@ class _Document:
 
     @classmethod
     def read(cls, path: str | os.PathLike[str]) -> Self:
-        """Reads a YAML or JSON file.
+        """Reads the document from a YAML or JSON file.
 
-        Raises `InvalidInputError` that names every mistake with its line; `details["problems"]` has them one by one.
+        Raises:
+            InvalidInputError: The document is invalid. The message gives every problem with its line number, and
+                `details["problems"]` lists them individually.
         """
         file = os.fspath(path)
         with Path(path).open("rb") as stream:
@@ -157,7 +162,10 @@ class _Document:
 
     @classmethod
     def parse(cls, text: str, *, file: str = "document") -> Self:
-        """Reads YAML or JSON text; mistakes are said to be in `file`. Errors are those of `read()`."""
+        """Parses the document from YAML or JSON text.
+
+        `file` is the file name to show in error messages. Raises the same errors as `read()`.
+        """
         read = _native.read_document(cls.__name__, text, file)
         document: Any = cls._shaped(read["document"])  # type: ignore[attr-defined]
         document._text, document._file, document._warnings = text, file, given(list[Problem], read["warnings"])
@@ -165,28 +173,44 @@ class _Document:
 
     @classmethod
     def from_dict(cls, fields: Mapping[str, Any]) -> Self:
-        """The document with these fields, as `yaml.safe_load()` gives them. A driver's `check()` says what is wrong with it."""
+        """Builds a document from a dict, such as the result of `yaml.safe_load()`.
+
+        The fields are not validated here. Use the driver's `check()` to validate them.
+        """
         return cast("Self", cls._shaped(dict(fields)))  # type: ignore[attr-defined]
 
     def to_yaml(self) -> str:
-        """The document as YAML text. Comments of a text that it was read from are not kept."""
+        """Serializes the document to YAML. Comments in the original file are not preserved."""
         return _native.write_document(type(self).__name__, self)
 
     @classmethod
     def schema_path(cls) -> Path:
-        """The path of the document's JSON Schema, for editors: `# yaml-language-server: $schema=…`."""
+        """Returns the path of the document's JSON Schema.
+
+        Use it to get validation in your editor: `# yaml-language-server: $schema=PATH`.
+        """
         return Path(__file__).with_name("schemas") / cls._schema
 
     @property
     def warnings(self) -> list[Problem]:
-        """What should be known about the document as it was read."""
+        """Warnings that were found when the document was parsed."""
         return getattr(self, "_warnings", [])
 
 
 class ClusterDocument(_Document, lifecycle_types.ClusterDocument, of="ClusterDocument"):
-    """A cluster as a user describes it: `examples/cluster.yaml` explains every field.
+    """The desired state of a Kubernetes cluster, usually read from `cluster.yaml`.
 
-    Its fields can be changed, and what is wrong afterwards still has its line: `document.workers[0].size += 1`.
+    The document sets the control plane, the worker pools and the MAAS machines that they need. Pass it to a `Driver` to
+    check, preview or apply it. You can edit its fields in code; errors still refer to the lines of the original file.
+    See `examples/cluster.yaml` for a commented example.
+
+    ```python
+    from palette_maas.driver import ClusterDocument
+
+    document = ClusterDocument.read("cluster.yaml")
+    document.workers[0].size += 1
+    print(document.to_yaml())
+    ```
     """
 
     __slots__ = ("_text", "_file", "_warnings")
@@ -195,9 +219,19 @@ class ClusterDocument(_Document, lifecycle_types.ClusterDocument, of="ClusterDoc
 
 
 class GatewayDocument(_Document, lifecycle_types.GatewayDocument, of="GatewayDocument"):
-    """A private cloud gateway as a user describes it: `examples/gateway.yaml` explains every field.
+    """The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
 
-    It holds no secret, only the places where secrets are read from. `Driver.guide_gateway()` writes one by questions.
+    The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
+    `Driver.check()` or `Driver.install_gateway()`. `Driver.guide_gateway()` builds a document interactively. See
+    `examples/gateway.yaml` for a commented example.
+
+    ```python
+    from palette_maas.driver import Driver, GatewayDocument
+
+    gateway = GatewayDocument.read("gateway.yaml")
+    print(gateway.name, gateway.size)
+    print(Driver.from_env().check(gateway))
+    ```
     """
 
     __slots__ = ("_text", "_file", "_warnings")
@@ -209,10 +243,10 @@ Document = Union[ClusterDocument, Mapping[str, Any]]
 Gateway = Union[GatewayDocument, Mapping[str, Any]]
 
 Agreed = Union[Agreement, ClusterPreview, PoolsPreview, DeletionPreview, ServicePreview, Mapping[str, Any]]
-"""What somebody has agreed to: a preview or its `agreement`, also as `json.load()` reads them."""
+"""An approved plan: a preview or its `agreement` field, either as an object or as loaded from JSON."""
 
 BACK: Any = type("Back", (), {"__repr__": lambda self: "BACK"})()
-"""What `ask` returns to go back to the question before."""
+"""Return this value from the `ask` callback of `guide_gateway()` to go back to the previous prompt."""
 
 
 def _written(document: Document | Gateway) -> dict[str, Any]:
@@ -226,11 +260,23 @@ def _written(document: Document | Gateway) -> dict[str, Any]:
 
 
 class Operation(Generic[T]):
-    """An operation under way: go through its events with `for` or `async for`, or take its result with `result()` or `await`.
+    """A long-running driver operation, such as `apply()` or `delete()`.
 
-    It works while it is asked for its next event or for its result, so a loop can be left before what it announces is done.
-    Ctrl-C, or cancelling the task that awaits it, stops it; so does the end of its `with` block. Whatever it leaves is then
-    named, in the traceback or in a warning. To take it up again, make the same call once more; after `create`, call `update`.
+    Iterate over it with `for` or `async for` to receive progress events. Call `result()`, or `await` it, to get the
+    result. The operation only makes progress while you do one of these. You can therefore leave the loop before an
+    announced step runs.
+
+    Ctrl-C, cancelling the awaiting task, or leaving the `with` block stops the operation. The traceback or a warning
+    then lists the resources that it left behind. To resume, repeat the call; to resume `create()`, call `update()`.
+
+    ```python
+    from palette_maas.pools import PoolDriver, PoolsDocument
+
+    with PoolDriver.from_env().apply(PoolsDocument.read("pools.yaml")) as operation:
+        for event in operation:
+            print(event)
+        print(operation.result())
+    ```
     """
 
     __slots__ = ("_native", "_kind", "_name", "_begun", "_outcome", "_hooks", "_is_awaited", "__weakref__")
@@ -242,11 +288,14 @@ class Operation(Generic[T]):
 
     @property
     def created(self) -> list[Resource]:
-        """What exists by now because of this operation, or may exist because the answer to a call is not known."""
+        """The resources that this operation has created so far.
+
+        Includes resources that may exist because the outcome of a request is unknown.
+        """
         return given(list[Resource], self._native.created)
 
     def stop(self) -> None:
-        """Stops it where it is; nothing is removed. Whoever still waits for it gets a `CancelledError`."""
+        """Stops the operation without rolling anything back. Code that is waiting for it gets a `CancelledError`."""
         if self._outcome is None:
             self._outcome = errors.CancelledError(f"{self._name} was stopped before its end")
             self._outcome.details = {"created": self.created}
@@ -255,9 +304,11 @@ class Operation(Generic[T]):
             self._hooks.stop()
 
     def result(self) -> T:
-        """Waits for the end. Raises why it failed; what exists then is in the error's `details["created"]`.
+        """Blocks until the operation finishes, and returns its result.
 
-        An event loop would stand still meanwhile: there an operation of an `AsyncDriver` is awaited.
+        If the operation fails, this raises its error; `details["created"]` lists the resources that exist at that
+        point. Inside an event loop, `await` the operations of an `AsyncDriver` instead, because `result()` would block
+        the loop.
         """
         if self._is_awaited and _within_event_loop():
             raise errors.InvalidInputError(f"`result()` would stop the event loop: write `await driver.{self._name}(…)`")
@@ -283,7 +334,7 @@ class Operation(Generic[T]):
         return self
 
     def __next__(self) -> Event:
-        """What happens next. At the end it raises why the operation failed, if it did."""
+        """Returns the next progress event. If the operation failed, raises its error after the last event."""
         if self._outcome is None:
             with self._under_way():
                 while (event := self._native.next(awaited=False)) is not None:
@@ -300,7 +351,7 @@ class Operation(Generic[T]):
         return self
 
     async def __anext__(self) -> Event:
-        """What happens next. At the end it raises why the operation failed, if it did."""
+        """Returns the next progress event. If the operation failed, raises its error after the last event."""
         if self._outcome is None:
             with self._under_way():
                 while (event := await self._native.next(awaited=True)) is not None:
@@ -386,7 +437,7 @@ def _milliseconds(name: str, value: float | timedelta) -> int:
 
 
 def _limits(timeout: float | timedelta | None = None, agreed: Agreed = ANY, max_lost: int | str = ANY) -> dict[str, Any]:
-    """What holds for one operation, as the native module reads it."""
+    """Builds the timeout and approval limits of one operation, in the format of the native module."""
     return {"timeout_ms": None if timeout is None else _milliseconds("timeout", timeout), "agreed": agreed, "max_lost": max_lost}
 
 
@@ -427,7 +478,7 @@ def _repair(machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: b
 
 
 class _Driver:
-    """What needs no answer before it begins."""
+    """Constructors and operations shared by `Driver` and `AsyncDriver`."""
 
     __slots__ = ("_native",)
 
@@ -444,16 +495,16 @@ class _Driver:
         interval: float | timedelta = 20,
         timeout: float | timedelta = 24 * 3600,
     ) -> None:
-        """A driver over a client of MAAS and a client of Palette whose scope is the project to work in.
+        """Creates a driver from a MAAS client and a Palette client.
 
         Args:
-            maas: MAAS. Its clock is the driver's.
-            palette: Palette.
-            maas_endpoint: MAAS's address as Palette's gateway sees it. Default that of `maas`.
-            maas_api_key: The key with which the gateway reaches MAAS. Needed only where the cloud account has to be created;
-                Palette keeps it.
-            interval: The time between two looks at a running operation, in seconds or as timedelta.
-            timeout: The longest an operation may take.
+            maas: The MAAS client. The driver uses this client's clock.
+            palette: The Palette client, scoped to the project to work in.
+            maas_endpoint: The URL at which the Palette gateway reaches MAAS. Default: the URL of `maas`.
+            maas_api_key: The MAAS API key for the gateway to use. Required only if the driver has to create the cloud
+                account. Palette stores this key.
+            interval: Polling interval during an operation, in seconds or as a timedelta.
+            timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         key = maas_api_key if isinstance(maas_api_key, str) or maas_api_key is None else maas_api_key.expose()
         watch = {"interval_ms": _milliseconds("interval", interval), "timeout_ms": _milliseconds("timeout", timeout)}
@@ -473,14 +524,16 @@ class _Driver:
         interval: float | timedelta = 20,
         timeout: float | timedelta = 24 * 3600,
     ) -> Self:
-        """A driver over the servers that `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT` name.
+        """Creates a driver from environment variables.
+
+        Reads `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
 
         Args:
-            maas_endpoint: MAAS's address as Palette's gateway sees it. Default `MAAS_URL`.
-            maas_api_key: The key with which the gateway reaches MAAS. Needed only where the cloud account has to be created;
-                Palette keeps it, so that your own is not taken for it.
-            interval: The time between two looks at a running operation, in seconds or as timedelta.
-            timeout: The longest an operation may take.
+            maas_endpoint: The URL at which the Palette gateway reaches MAAS. Default: `MAAS_URL`.
+            maas_api_key: The MAAS API key for the gateway to use. Required only if the driver has to create the cloud
+                account. Palette stores this key, so it does not default to your own `MAAS_API_KEY`.
+            interval: Polling interval during an operation, in seconds or as a timedelta.
+            timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         client: maas.Client | maas.AsyncClient = maas.AsyncClient.from_env() if cls._awaited else maas.Client.from_env()
         clusters: palette.Client | palette.AsyncClient = palette.AsyncClient.from_env() if cls._awaited else palette.Client.from_env()
@@ -509,18 +562,29 @@ class _Driver:
         interval: float | timedelta = 20,
         timeout: float | timedelta = 24 * 3600,
     ) -> Self:
-        """A driver for clusters without Palette: Cluster API carries them out, with its provider for MAAS.
+        """Creates a driver that manages clusters through Cluster API and its MAAS provider, without Palette.
 
-        `check()`, `preview()`, `apply()`, `delete()`, `describe()` and `kubeconfig()` take the same documents and answer alike.
+        `check()`, `preview()`, `apply()`, `delete()`, `describe()` and `kubeconfig()` accept the same documents and
+        return the same types as they do with Palette.
+
+        ```python
+        from palette_maas import maas
+        from palette_maas.driver import ClusterDocument, Driver
+
+        driver = Driver.cluster_api(maas=maas.Client.from_env(), kubeconfig="management.kubeconfig")
+        print(driver.check(ClusterDocument.read("cluster.yaml")))
+        ```
 
         Args:
-            maas: The MAAS whose machines the provider uses. Its clock is the driver's.
-            kubeconfig: That of the management cluster. Default what `kubectl` reads: the files in `KUBECONFIG`, or
-                `~/.kube/config`, and in a pod its service account.
-            context: The context in it. Default the current one.
-            namespace: Where the objects of clusters are; made if there is none. Default that of the context, or else `default`.
-            interval: The time between two looks at a running operation, in seconds or as timedelta.
-            timeout: The longest an operation may take.
+            maas: A client for the MAAS region that the provider allocates machines from. The driver uses this client's
+                clock.
+            kubeconfig: Path of the management cluster's kubeconfig. Default: the same as `kubectl`, which is the files
+                in `KUBECONFIG`, or `~/.kube/config`, or the service account inside a pod.
+            context: The kubeconfig context to use. Default: the current context.
+            namespace: The namespace for the Cluster API objects, created if it does not exist. Default: the namespace
+                of the context, or `default`.
+            interval: Polling interval during an operation, in seconds or as a timedelta.
+            timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         places = {"kubeconfig": None if kubeconfig is None else os.fspath(kubeconfig), "context": context, "namespace": namespace}
         management = {name: place for name, place in places.items() if place is not None}
@@ -545,9 +609,10 @@ class _Driver:
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[AppliedCluster]:
-        """Creates the cluster, makes the one that there is as described, or goes on with what an earlier run left.
+        """Creates or updates the cluster to match the document, or resumes an interrupted run.
 
-        It can be called again at any time: what is done already is not done twice. To have it do what you have seen, and nothing else:
+        The call is idempotent: completed steps are not repeated. To apply only the changes that you have reviewed, pass
+        the preview as `agreed`:
 
         ```python
         preview = driver.preview(document)
@@ -556,18 +621,20 @@ class _Driver:
         ```
 
         Args:
-            document: The cluster as it should be.
-            approve_repave: Whether to approve that nodes are replaced. Otherwise a call that would replace any ends with
-                `RefusedError` and the code `APPROVAL_NEEDED` before it changes anything: `details["replaces"]` has their names.
-                Nodes that an approved call has left to replace need no second approval.
-            wait_for_approval: Whether to wait until somebody approves it in Palette, which asks only where a profile changes.
-            despite_blockers: As for `update()`.
-            agreed: A preview or its `agreement`, also from a saved plan. It approves the replacements that it names. What would need
-                more ends with `RefusedError` and the code `PLAN_CHANGED`.
-            max_lost: How many machines in use may be lost, such as 2 or `"20%"` of them. If it would be more, the call ends with `RefusedError` and the
-                code `TOO_MANY_LOST` before it changes anything. It comes before `max_lost` of the document.
-            timeout: The longest time for the whole operation, in seconds, instead of the driver's. What it has begun goes on then, and the
-                same call takes it up again.
+            document: The desired state of the cluster.
+            approve_repave: Approve replacing nodes. Without it, a call that would replace nodes raises `RefusedError`
+                with the code `APPROVAL_NEEDED` before it changes anything; `details["replaces"]` lists the nodes.
+                Resuming an approved call needs no second approval.
+            wait_for_approval: Wait for a user to approve the repave in Palette. Palette asks for approval only when a
+                cluster profile changes.
+            despite_blockers: Start even if the plan has a blocker. See `update()`.
+            agreed: A preview or its `agreement`, which can come from a saved plan. It approves the node replacements
+                that it lists. If the call needs to do more, it raises `RefusedError` with the code `PLAN_CHANGED`.
+            max_lost: Maximum number of in-use machines to release or redeploy, such as 2 or `"20%"`. If the plan
+                exceeds it, the call raises `RefusedError` with the code `TOO_MANY_LOST` before it changes anything.
+                Overrides `max_lost` in the document.
+            timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
+                started continue after a timeout; repeat the call to resume.
         """
         options = {
             "approve_repave": approve_repave,
@@ -578,9 +645,9 @@ class _Driver:
 
     @checked
     def create(self, document: Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:
-        """Creates the cluster and watches it until it is running, healthy and all of its nodes are ready.
+        """Creates the cluster and waits until it is running and healthy, with all nodes ready.
 
-        `agreed` and `timeout` are those of `apply()`.
+        See `apply()` for `agreed` and `timeout`.
         """
         return self._begin("create", _written(document), CreatedCluster, _limits(timeout, agreed))
 
@@ -595,36 +662,36 @@ class _Driver:
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[UpdatedCluster]:
-        """Makes the cluster as the document describes it, and compares what happened with the plan.
+        """Updates the cluster to match the document, and reports how the outcome compares with the plan.
 
-        If nothing differs but the cluster is not there yet, because its creation or an earlier update was left, it waits
-        for that.
+        If the document has not changed but the creation or an earlier update is still in progress, waits for it to
+        finish.
 
         Args:
-            document: The cluster as it should be.
-            approve_repave: Whether to approve that nodes are replaced, if Palette asks. Otherwise the update waits until
-                somebody does.
-            despite_blockers: Whether to begin although the plan has a blocker, such as too few machines: Palette then waits
-                until it is gone. Otherwise `RefusedError`, before anything is changed.
-            agreed: As for `apply()`.
-            max_lost: As for `apply()`.
-            timeout: As for `apply()`.
+            document: The desired state of the cluster.
+            approve_repave: Approve replacing nodes if Palette asks for approval. Without it, the update waits until a
+                user approves the repave.
+            despite_blockers: Start even if the plan has a blocker, such as too few machines. Palette then waits until
+                the blocker is resolved. Without it, a blocker raises `RefusedError` before anything is changed.
+            agreed: See `apply()`.
+            max_lost: See `apply()`.
+            timeout: See `apply()`.
         """
         options = {"approve_repave": approve_repave, "despite_blockers": despite_blockers}
         return self._begin("update", [_written(document), options], UpdatedCluster, _limits(timeout, agreed, max_lost))
 
     @checked
     def delete(self, cluster: str | Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
-        """Deletes a cluster and the cloud account that was made for it, waits until MAAS has every machine back, and looks whether anything is
-        left over.
+        """Deletes a cluster and the cloud account that was created for it.
 
-        It takes the name or the document. One that is still being provisioned is refused: see `abort()`.
+        Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
+        provisioning; use `abort()` in that case.
 
         Args:
-            cluster: The cluster's name, or its document.
-            agreed: What `preview_delete()` has shown, or its `agreement`. If more would be lost by now, the call ends with `RefusedError` and the code
-                `PLAN_CHANGED`, and nothing is deleted.
-            timeout: That of `apply()`.
+            cluster: The cluster's name or document.
+            agreed: The result of `preview_delete()`, or its `agreement`. If the deletion would now release more than
+                the preview showed, the call deletes nothing and raises `RefusedError` with the code `PLAN_CHANGED`.
+            timeout: See `apply()`.
         """
         return self._begin("delete", _name_of(cluster), DeletedCluster, _limits(timeout, agreed))
 
@@ -646,27 +713,32 @@ class _Driver:
         agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
-        """Restarts the workers of a running cluster in turns, or has MAAS test them, while the others carry on.
+        """Runs a rolling restart, or rolling MAAS hardware tests, on the workers of a running cluster.
 
-        Each one is drained first, and neither a health check nor the provider replaces it while it is away. The first failure stops the rest, and
-        that server stays out of service. The same call goes on after an interruption, or once the server was mended, with those that are left.
-        Through Palette servers are restarted and not tested.
+        Each node is drained first. Health checks and the provider do not replace a machine while it is out of service.
+        The first failure stops the operation, and the failed machine stays out of service. After an interruption or a
+        repair, repeat the call to continue with the remaining machines. Palette clusters support restarts only, not
+        tests.
 
         Args:
-            cluster: The cluster's name, or its document.
-            tests: Names or tags of MAAS's testing scripts. Without any, the servers are restarted.
-            parameters: What the scripts take: `{"firmware-r740": {"version": "2.19"}}`.
-            pools: The worker pools, by name; all without any.
-            max_parallel: So many servers may be away at the same time, with those that are locked, in maintenance, or out of service for another call.
-            between: The pause after each server, in seconds or as timedelta.
-            older_than: Only servers that have not passed all of the tests for this time, in seconds or as timedelta.
-            allow_power_cut: Whether servers may lose their power while their systems run, if neither MAAS nor `shut_down` can have these shut down.
-                Without it they are refused.
-            before_service: Is called with a server before it is taken out of service. If it raises, the server stays, and no further one has its turn.
-            after_service: Is called once that server is in service again.
-            shut_down: Is called to have the system of a drained server shut down that MAAS cannot ask, for example by `ssh … poweroff`.
-            agreed: What `preview_service()` has shown for the same arguments, or its `agreement`: no other server is switched off.
-            timeout: That of `apply()`.
+            cluster: The cluster's name or document.
+            tests: Names or tags of the MAAS testing scripts to run. If empty, the machines are restarted instead.
+            parameters: Parameters for each script, such as `{"firmware-r740": {"version": "2.19"}}`.
+            pools: Names of the worker pools to service. Default: all worker pools.
+            max_parallel: Maximum number of unavailable machines, including machines that are locked, in maintenance, or
+                being serviced by another call.
+            between: Delay after each machine, in seconds or as a timedelta.
+            older_than: Skip machines that passed all of the tests within this period, in seconds or as a timedelta.
+            allow_power_cut: Allow a hard power-off if neither MAAS nor `shut_down` can shut a machine down gracefully.
+                Without it, the driver refuses to service such machines.
+            before_service: Called with each machine before it is taken out of service. If it raises, the machine stays
+                in service and no further machines are serviced.
+            after_service: Called with each machine after it is back in service.
+            shut_down: Called to shut down a drained machine that MAAS cannot shut down gracefully, for example with
+                `ssh … poweroff`.
+            agreed: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
+                it lists are powered off.
+            timeout: See `apply()`.
         """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
@@ -686,17 +758,19 @@ class _Driver:
         shut_down: Hook | None = None,
         timeout: float | timedelta | None = None,
     ) -> Operation[RepairedServers]:
-        """Brings workers of a running cluster back that do not answer any more, and does what labels on their nodes ask for.
+        """Repairs unreachable workers of a running cluster, and handles repair requests made with node labels.
 
         Args:
-            cluster: The cluster's name, or its document.
-            machines: Host names of servers that are repaired now, whatever they answer.
-            allowed: What may be done with silent servers, as `repair` in a pool's document: `{"restart_after_s": 600, "power_cycle_after_s": 1800}`.
-            watch: Whether it goes on until it is stopped.
-            before_service: Is called with a server before it is taken out of service. If it raises, the server stays.
-            after_service: Is called once that server is in service again.
-            shut_down: Is called to have the system of a drained server shut down that MAAS cannot ask.
-            timeout: That of `apply()`.
+            cluster: The cluster's name or document.
+            machines: Hostnames of machines to repair immediately, even if they are healthy.
+            allowed: The repair policy for unreachable machines, in the format of a machine pool's `repair` field:
+                `{"restart_after_s": 600, "power_cycle_after_s": 1800}`.
+            watch: Keep monitoring and repairing until the operation is stopped.
+            before_service: Called with each machine before it is taken out of service. If it raises, the machine stays
+                in service.
+            after_service: Called with each machine after it is back in service.
+            shut_down: Called to shut down a drained machine that MAAS cannot shut down gracefully.
+            timeout: See `apply()`.
         """
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
@@ -704,18 +778,19 @@ class _Driver:
 
     @checked
     def abort(self, cluster: str | Document, *, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
-        """Stops a cluster that is still being provisioned and gives everything back. `timeout` is that of `apply()`."""
+        """Cancels a cluster that is still provisioning, and releases its resources. See `apply()` for `timeout`."""
         return self._begin("abort", _name_of(cluster), DeletedCluster, _limits(timeout))
 
     @checked
     def force_delete(self, cluster: str | Document, *, reason: str) -> Operation[DeletedCluster]:
-        """Declares a cluster deleted that has been Deleting for at least 15 minutes. Machines stay behind and are named.
+        """Force-deletes a cluster that has been in the Deleting state for at least 15 minutes.
 
-        Only administrators of the tenant or of the project may: Palette is asked what the key is.
+        The machines are not released; the result lists them. Requires a tenant admin or project admin. The driver asks
+        Palette for the role of the API key first.
 
         Args:
-            cluster: The cluster's name, or its document.
-            reason: Why, for the record.
+            cluster: The cluster's name or document.
+            reason: The reason for the force delete, which is recorded.
         """
         return self._begin("force_delete", [_name_of(cluster), reason], DeletedCluster, _limits())
 
@@ -723,10 +798,14 @@ class _Driver:
     def delete_gateway(
         self, gateway: str | Gateway, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedCluster]:
-        """Deletes a private cloud gateway and waits until MAAS has its machines back.
+        """Deletes a private cloud gateway and waits until MAAS has released its machines.
 
-        It takes the name or the document. Machines that do not come back are in `leftovers`, with the command that releases them.
-        `agreed` is what `preview_delete_gateway()` has shown, and `timeout` that of `apply()`.
+        The result's `leftovers` lists any machines that were not released, with the command that releases them.
+
+        Args:
+            gateway: The gateway's name or document.
+            agreed: The result of `preview_delete_gateway()`.
+            timeout: See `apply()`.
         """
         return self._begin("delete_gateway", _name_of(gateway), DeletedCluster, _limits(timeout, agreed))
 
@@ -734,16 +813,18 @@ class _Driver:
     def install_gateway(
         self, gateway: Gateway, *, manifest: str | os.PathLike[str], agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[InstalledGateway]:
-        """Installs a private cloud gateway and waits until it can take on work: about forty minutes.
+        """Installs a private cloud gateway and waits until it is ready, which takes about 40 minutes.
 
-        The same call goes on with an installation that was broken off.
+        Repeat the call to resume an interrupted installation.
 
         Args:
-            gateway: The gateway as it should be.
-            manifest: The file for what has to be applied to a small cluster that reaches Palette and MAAS (`kind create
-                cluster` will do). The event of the kind `apply_manifest` says when. It holds secrets.
-            agreed: A plan that `palette-maas plan gateway.yaml -o json` has saved: no more machines are taken.
-            timeout: As for `apply()`.
+            gateway: The desired state of the gateway.
+            manifest: Path to write the installer manifest to. The file contains secrets. When you receive the
+                `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster
+                from `kind create cluster` is enough.
+            agreed: A plan saved with `palette-maas plan gateway.yaml -o json`. The installation allocates no more
+                machines than the plan allows.
+            timeout: See `apply()`.
         """
         given = [_written(gateway), os.fspath(manifest)]
         return self._begin("install_gateway", given, InstalledGateway, _limits(timeout, agreed))
@@ -758,34 +839,60 @@ def _answered(answers: dict[str, Any], question: GatewayQuestion, answer: Any) -
 
 
 class Driver(_Driver):
-    """Checks, creates, rolls and deletes clusters through Palette, on machines of one MAAS region.
+    """Checks, creates, updates and deletes Palette clusters on the machines of one MAAS region.
 
-    It keeps nothing between calls: what it knows it reads from the two servers.
+    Describe the cluster in a `ClusterDocument`. Then call `check()` to validate it, `preview()` to see the plan, and
+    `apply()` to make the changes. Methods that make changes return an `Operation`. The driver is stateless: each call
+    reads the current state from MAAS and Palette. Use `Driver.cluster_api()` to work without Palette, and `AsyncDriver`
+    for asyncio.
+
+    ```python
+    import os
+
+    from palette_maas.driver import ClusterDocument, Driver
+
+    # Palette stores this key in the cloud account that the driver creates.
+    driver = Driver.from_env(maas_api_key=os.environ["MAAS_API_KEY"])
+    document = ClusterDocument.read("cluster.yaml")
+    preview = driver.preview(document)
+    print(preview)
+    driver.apply(document, agreed=preview).result()
+    print(driver.status(document))
+    ```
     """
 
     __slots__ = ()
 
     def check(self, document: Document | Gateway) -> Preflight:
-        """Looks at everything that `apply()` needs, whether the cluster exists or not, and says everything that it found at once.
+        """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
-        It takes the document of a cluster or of a gateway, and changes nothing. Of a cluster that exists only that is an error which keeps it from
-        becoming as described. Through Cluster API, what a management cluster would say that does not answer is skipped.
+        Accepts a cluster or gateway document, whether or not the cluster exists. For an existing cluster, a finding is
+        an error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped
+        if it is unreachable.
         """
         return given(Preflight, self._native.ask("check", _written(document)))
 
     def preflight(self, document: Document) -> Preflight:
-        """Looks at everything that `create()` needs, for a cluster that must not exist yet, and says everything at once. Changes nothing."""
+        """Checks every prerequisite of `create()` and reports all findings together.
+
+        The cluster must not exist yet. Changes nothing.
+        """
         return given(Preflight, self._native.ask("preflight", _written(document)))
 
     def preview(self, document: Document) -> ClusterPreview:
-        """What `apply()` would do, whether the cluster exists or not: which nodes it replaces, whether that needs an approval, the plan.
+        """Returns the plan for `apply()`, without changing anything.
 
-        Changes nothing. What stands in the way is in `blockers`.
+        Works for new and existing clusters. The result shows which nodes would be replaced and whether that needs
+        approval. `blockers` lists the problems that would prevent the operation.
         """
         return given(ClusterPreview, self._native.ask("preview", _written(document)))
 
     def preview_delete(self, cluster: str | Document) -> DeletionPreview:
-        """What `delete()` would give back, to agree to: `driver.delete("lab", agreed=preview)`. Changes nothing. What stands in the way is in `blockers`."""
+        """Lists the resources that `delete()` would release, without changing anything.
+
+        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        would prevent the deletion.
+        """
         return given(DeletionPreview, self._native.ask("preview_delete", _name_of(cluster)))
 
     def preview_service(
@@ -801,61 +908,77 @@ class Driver(_Driver):
         allow_power_cut: bool = False,
         shut_down: Hook | None = None,
     ) -> ServicePreview:
-        """What `service()` would do with these arguments. Changes nothing, and calls nothing. What stands in the way is in `blockers`."""
+        """Returns the plan for `service()` with these arguments, without changing anything or calling any hook.
+
+        `blockers` lists the problems that would prevent the operation.
+        """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
 
     def preview_repair(
         self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None
     ) -> RepairPreview:
-        """Which workers do not answer, and what `repair()` would do with these arguments. Changes nothing."""
+        """Lists the unreachable workers and the steps that `repair()` would take. Changes nothing."""
         return given(RepairPreview, self._native.ask("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)]))
 
     def preview_update(self, document: Document) -> UpdatePreview:
-        """What differs between the cluster and the document, and the plan of the update. Changes nothing."""
+        """Returns the differences between the cluster and the document, and the update plan. Changes nothing."""
         return given(UpdatePreview, self._native.ask("preview_update", _written(document)))
 
     def observe(self, cluster: str | Document) -> World:
-        """What both servers show of a cluster, as the world that the engine judges: `lifecycle.preview(world, request)` says what would happen.
+        """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.
 
-        It takes the name of a running cluster, or the document of one that need not exist yet.
+        Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
+        or the document of a cluster that may not exist yet.
         """
         asked = _written(cluster) if isinstance(cluster, Mapping) else _name_of(cluster)
         return cast(World, self._native.ask("observe", asked))
 
     def describe(self, cluster: str) -> ClusterDocument:
-        """The document of the running cluster of this name: applying it changes nothing, and `to_yaml()` writes it."""
+        """Exports a running cluster as a document.
+
+        Applying the exported document changes nothing. Use `to_yaml()` to save it.
+        """
         return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask("describe", _name_of(cluster))))
 
     def status(self, cluster: str | Document) -> Look:
-        """The nodes and machines of a cluster as they are now, and its state."""
+        """Returns the current state of a cluster, with its nodes and machines."""
         return given(Look, self._native.ask("status", _name_of(cluster)))
 
     def nodes(self, cluster: str | Document) -> list[NodeSeen]:
-        """The nodes of a cluster as they are now."""
+        """Returns the current nodes of a cluster."""
         return self.status(cluster).nodes
 
     def kubeconfig(self, cluster: str | Document) -> Secret[str]:
-        """The kubeconfig of a cluster, with the rights of an administrator. It prints as `***`; `expose()` reads it."""
+        """Returns the cluster's admin kubeconfig. The value prints as `***`; call `expose()` to read it."""
         return cast("Secret[str]", self._native.kubeconfig(_name_of(cluster)))
 
     def read_back(self, created: Sequence[Resource | Mapping[str, Any]]) -> list[Resource]:
-        """Which of these things exist now, with the machines that an existing cluster holds: for after an interruption."""
+        """Returns the resources in `created` that still exist, plus the machines of any cluster among them.
+
+        Use it to find out what an interrupted operation left behind.
+        """
         return given(list[Resource], self._native.ask("read_back", created))
 
     def preflight_gateway(self, gateway: Gateway) -> Preflight:
-        """Looks at everything that the installation of a gateway needs and says everything at once. Changes nothing."""
+        """Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing."""
         return given(Preflight, self._native.ask("preflight_gateway", _written(gateway)))
 
     def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:
-        """What `delete_gateway()` would give back, to agree to. Changes nothing. What stands in the way is in `blockers`."""
+        """Lists the resources that `delete_gateway()` would release, without changing anything.
+
+        To approve the result, pass it as `agreed`. `blockers` lists the problems that would prevent the deletion.
+        """
         return given(DeletionPreview, self._native.ask("preview_delete_gateway", _name_of(gateway)))
 
     def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
-        """Asks what the vendor's installer asks, with what really exists to choose from, and gives the document of the answers.
+        """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
+
+        Each prompt offers the choices that exist in your environment.
 
         Args:
-            ask: Gets a question, with what was wrong with the last answer to it, and returns the answer, or `BACK`.
+            ask: Called with each prompt, including the validation error if the previous answer was rejected. Returns
+                the answer, or `BACK` to go back one prompt.
         """
         answers: dict[str, Any] = {}
         while "ask" in (step := self._native.ask("gateway_question", answers)):
@@ -868,38 +991,50 @@ class Driver(_Driver):
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
 
     def vendor_installers(self, gateway: Gateway) -> list[str]:
-        """What to type and to answer in the vendor's own installers: the command line of today and the container of 2021."""
+        """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
+
+        Covers the current Palette CLI and the 2021 installer container.
+        """
         return given(list[str], self._native.ask("vendor_installers", _written(gateway)))
 
 
 class AsyncDriver(_Driver):
-    """The same as `Driver`, whose questions are coroutines."""
+    """The asyncio version of `Driver`. Its read-only methods, such as `check()` and `preview()`, are coroutines."""
 
     __slots__ = ()
 
     _awaited = True
 
     async def check(self, document: Document | Gateway) -> Preflight:
-        """Looks at everything that `apply()` needs, whether the cluster exists or not, and says everything that it found at once.
+        """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
-        It takes the document of a cluster or of a gateway, and changes nothing. Of a cluster that exists only that is an error which keeps it from
-        becoming as described. Through Cluster API, what a management cluster would say that does not answer is skipped.
+        Accepts a cluster or gateway document, whether or not the cluster exists. For an existing cluster, a finding is
+        an error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped
+        if it is unreachable.
         """
         return given(Preflight, await self._native.ask("check", _written(document)))
 
     async def preflight(self, document: Document) -> Preflight:
-        """Looks at everything that `create()` needs, for a cluster that must not exist yet, and says everything at once. Changes nothing."""
+        """Checks every prerequisite of `create()` and reports all findings together.
+
+        The cluster must not exist yet. Changes nothing.
+        """
         return given(Preflight, await self._native.ask("preflight", _written(document)))
 
     async def preview(self, document: Document) -> ClusterPreview:
-        """What `apply()` would do, whether the cluster exists or not: which nodes it replaces, whether that needs an approval, the plan.
+        """Returns the plan for `apply()`, without changing anything.
 
-        Changes nothing. What stands in the way is in `blockers`.
+        Works for new and existing clusters. The result shows which nodes would be replaced and whether that needs
+        approval. `blockers` lists the problems that would prevent the operation.
         """
         return given(ClusterPreview, await self._native.ask("preview", _written(document)))
 
     async def preview_delete(self, cluster: str | Document) -> DeletionPreview:
-        """What `delete()` would give back, to agree to: `driver.delete("lab", agreed=preview)`. Changes nothing. What stands in the way is in `blockers`."""
+        """Lists the resources that `delete()` would release, without changing anything.
+
+        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        would prevent the deletion.
+        """
         return given(DeletionPreview, await self._native.ask("preview_delete", _name_of(cluster)))
 
     async def preview_service(
@@ -915,61 +1050,77 @@ class AsyncDriver(_Driver):
         allow_power_cut: bool = False,
         shut_down: Hook | None = None,
     ) -> ServicePreview:
-        """What `service()` would do with these arguments. Changes nothing, and calls nothing. What stands in the way is in `blockers`."""
+        """Returns the plan for `service()` with these arguments, without changing anything or calling any hook.
+
+        `blockers` lists the problems that would prevent the operation.
+        """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, await self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
 
     async def preview_repair(
         self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None
     ) -> RepairPreview:
-        """Which workers do not answer, and what `repair()` would do with these arguments. Changes nothing."""
+        """Lists the unreachable workers and the steps that `repair()` would take. Changes nothing."""
         return given(RepairPreview, await self._native.ask("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)]))
 
     async def preview_update(self, document: Document) -> UpdatePreview:
-        """What differs between the cluster and the document, and the plan of the update. Changes nothing."""
+        """Returns the differences between the cluster and the document, and the update plan. Changes nothing."""
         return given(UpdatePreview, await self._native.ask("preview_update", _written(document)))
 
     async def observe(self, cluster: str | Document) -> World:
-        """What both servers show of a cluster, as the world that the engine judges: `lifecycle.preview(world, request)` says what would happen.
+        """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.
 
-        It takes the name of a running cluster, or the document of one that need not exist yet.
+        Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
+        or the document of a cluster that may not exist yet.
         """
         asked = _written(cluster) if isinstance(cluster, Mapping) else _name_of(cluster)
         return cast(World, await self._native.ask("observe", asked))
 
     async def describe(self, cluster: str) -> ClusterDocument:
-        """The document of the running cluster of this name: applying it changes nothing, and `to_yaml()` writes it."""
+        """Exports a running cluster as a document.
+
+        Applying the exported document changes nothing. Use `to_yaml()` to save it.
+        """
         return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask("describe", _name_of(cluster))))
 
     async def status(self, cluster: str | Document) -> Look:
-        """The nodes and machines of a cluster as they are now, and its state."""
+        """Returns the current state of a cluster, with its nodes and machines."""
         return given(Look, await self._native.ask("status", _name_of(cluster)))
 
     async def nodes(self, cluster: str | Document) -> list[NodeSeen]:
-        """The nodes of a cluster as they are now."""
+        """Returns the current nodes of a cluster."""
         return (await self.status(cluster)).nodes
 
     async def kubeconfig(self, cluster: str | Document) -> Secret[str]:
-        """The kubeconfig of a cluster, with the rights of an administrator. It prints as `***`; `expose()` reads it."""
+        """Returns the cluster's admin kubeconfig. The value prints as `***`; call `expose()` to read it."""
         return cast("Secret[str]", await self._native.kubeconfig(_name_of(cluster)))
 
     async def read_back(self, created: Sequence[Resource | Mapping[str, Any]]) -> list[Resource]:
-        """Which of these things exist now, with the machines that an existing cluster holds: for after an interruption."""
+        """Returns the resources in `created` that still exist, plus the machines of any cluster among them.
+
+        Use it to find out what an interrupted operation left behind.
+        """
         return given(list[Resource], await self._native.ask("read_back", created))
 
     async def preflight_gateway(self, gateway: Gateway) -> Preflight:
-        """Looks at everything that the installation of a gateway needs and says everything at once. Changes nothing."""
+        """Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing."""
         return given(Preflight, await self._native.ask("preflight_gateway", _written(gateway)))
 
     async def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:
-        """What `delete_gateway()` would give back, to agree to. Changes nothing. What stands in the way is in `blockers`."""
+        """Lists the resources that `delete_gateway()` would release, without changing anything.
+
+        To approve the result, pass it as `agreed`. `blockers` lists the problems that would prevent the deletion.
+        """
         return given(DeletionPreview, await self._native.ask("preview_delete_gateway", _name_of(gateway)))
 
     async def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
-        """Asks what the vendor's installer asks, with what really exists to choose from, and gives the document of the answers.
+        """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
+
+        Each prompt offers the choices that exist in your environment.
 
         Args:
-            ask: Gets a question, with what was wrong with the last answer to it, and returns the answer, or `BACK`. A coroutine function is awaited.
+            ask: Called with each prompt, including the validation error if the previous answer was rejected. Returns
+                the answer, or `BACK` to go back one prompt. Can be a coroutine function.
         """
         answers: dict[str, Any] = {}
         while "ask" in (step := await self._native.ask("gateway_question", answers)):
@@ -979,5 +1130,8 @@ class AsyncDriver(_Driver):
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
 
     async def vendor_installers(self, gateway: Gateway) -> list[str]:
-        """What to type and to answer in the vendor's own installers: the command line of today and the container of 2021."""
+        """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
+
+        Covers the current Palette CLI and the 2021 installer container.
+        """
         return given(list[str], await self._native.ask("vendor_installers", _written(gateway)))

@@ -1,8 +1,10 @@
-"""The lifecycle engine: one value in, one value out, no I/O, no clock, no randomness.
+"""The lifecycle engine: pure functions that validate and plan cluster changes, with no I/O, clock or randomness.
 
-Each function takes plain values (dicts, lists, strings, integers) and returns dicts whose fields are attributes as well:
-`plan.steps[0].actions`; `palette_maas.lifecycle_types` has their types. Its twin that ends in `_json` takes and returns
-JSON text; that is canonical: equal values give equal bytes in every language.
+Each function takes plain values (dicts, lists, strings and integers). It returns dicts whose keys are also attributes,
+as in `plan.steps[0].actions`. The types are in `palette_maas.lifecycle_types`.
+
+Each function has a `_json` variant that takes and returns JSON text. The output is canonical: equal values produce
+identical bytes in every language.
 """
 
 from __future__ import annotations
@@ -45,17 +47,21 @@ __all__ = [
 
 
 def validate(desired: Desired | Mapping[str, Any]) -> list[Finding]:
-    """What is wrong or doubtful about what is wanted, without a look at the world."""
+    """Validates a desired state on its own, without the observed state, and returns any errors and warnings."""
     return given(list[Finding], _native.validate(desired))
 
 
 def admit(request: Request, world: World | Mapping[str, Any]) -> Admission:
-    """Judges a user's request. Raises `RefusedError` with the refusal's own code (`E_…`) and its facts in `details`."""
+    """Checks whether a request is allowed in the cluster's current state (`world`).
+
+    Raises:
+        RefusedError: The request is not allowed. `code` gives the reason (`E_…`), and `details` has the related data.
+    """
     return given(Admission, _native.admit(request, world))
 
 
 def decide(world: World | Mapping[str, Any]) -> Decision:
-    """What to do now, why, and when to ask again."""
+    """Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again."""
     return given(Decision, _native.decide(world))
 
 
@@ -64,21 +70,21 @@ def preview(
     request: Request | None = None,
     options: PreviewOptions | Mapping[str, Any] | None = None,
 ) -> Plan:
-    """What will happen, step by step, before it is done; without a request, what is going on already.
+    """Returns the step-by-step plan for a request, without running it. The plan prints as a table.
 
-    A plan prints as a table.
+    If you omit the request, returns the plan for the changes that are already in progress.
     """
     return given(Plan, _native.preview(world, request, options))
 
 
 def plan_network(input: NetworkInput | Mapping[str, Any]) -> NetworkPlan:
-    """How many addresses are needed, and which ranges clash."""
+    """Calculates how many IP addresses are needed, and finds overlapping address ranges."""
     return given(NetworkPlan, _native.plan_network(input))
 
 
 def rebuilds(before: ClusterDocument | Mapping[str, Any], after: ClusterDocument | Mapping[str, Any]) -> list[Rebuild]:
-    """Will this restart my nodes? For each pool of the second document, whether going there from the first replaces its nodes, and why.
+    """Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool in `after`.
 
-    It goes by meaning: the order of a list, a key's comment and line ends replace nobody.
+    The comparison is semantic: list order, SSH key comments and line endings do not cause a replacement.
     """
     return given(list[Rebuild], _native.rebuilds(before, after))

@@ -1,4 +1,4 @@
-"""Pools of machines on MAAS, without Palette: got, rolled, resized and given back.
+"""Allocates, deploys, updates, scales and releases machine pools on MAAS, without Palette.
 
 ```python
 from palette_maas import maas
@@ -78,7 +78,19 @@ __all__ += errors.__all__
 
 
 class PoolsDocument(_Document, lifecycle_types.PoolsDocument, of="PoolsDocument"):
-    """Pools of machines as a user describes them: `examples/pools.yaml` explains every field."""
+    """The desired state of a named set of machine pools, usually read from `pools.yaml`.
+
+    Each pool has a size, allocation constraints, an image and a rolling update strategy. Pass the document to a
+    `PoolDriver` to check, preview or apply it. See `examples/pools.yaml` for a commented example.
+
+    ```python
+    from palette_maas.pools import PoolDriver, PoolsDocument
+
+    document = PoolsDocument.read("pools.yaml")
+    document.pools[1].size = 3
+    print(PoolDriver.from_env().preview(document))
+    ```
+    """
 
     __slots__ = ("_text", "_file", "_warnings")
 
@@ -88,11 +100,11 @@ class PoolsDocument(_Document, lifecycle_types.PoolsDocument, of="PoolsDocument"
 Pools = Union[PoolsDocument, Mapping[str, Any]]
 
 Check = Callable[[NodeSeen], Union[bool, Awaitable[bool]]]
-"""Whether a machine is ready."""
+"""A readiness check: called with a machine, and returns whether the machine is ready."""
 
 
 class _PoolDriver:
-    """What needs no answer before it begins."""
+    """Constructors and operations shared by `PoolDriver` and `AsyncPoolDriver`."""
 
     __slots__ = ("_native", "_hooks")
 
@@ -112,21 +124,24 @@ class _PoolDriver:
         after_service: Hook | None = None,
         shut_down: Hook | None = None,
     ) -> None:
-        """A driver over a client of MAAS, whose clock it takes.
+        """Creates a machine pool driver from a MAAS client.
 
-        The functions are called with a machine as `status()` shows it, and may be coroutine functions for an `AsyncPoolDriver`. One that
-        raises is reported as an event and called again later.
+        Each hook is called with a machine, in the form that `status()` returns. With `AsyncPoolDriver`, hooks can be
+        coroutine functions. If a hook raises, the driver reports an event and calls the hook again later.
 
         Args:
-            maas: MAAS.
-            interval: The time between two looks at a running operation, in seconds or as timedelta.
-            timeout: The longest an operation may take.
-            is_ready: Says of each deployed machine whether it is ready, at every look.
-            before_release: Is called before a machine that was in use is given back. Until it has returned, the machine stays.
-            after_deploy: Is called once a new machine is ready, and when one stays that was to go. The machine counts when it has returned.
-            before_service: Is called before `service()` takes a server out of service. If it raises, the server stays, and no further one has its turn.
-            after_service: Is called once that server is in service again.
-            shut_down: Is called to have the system of a drained server shut down that MAAS cannot ask, for example by `ssh … poweroff`.
+            maas: The MAAS client. The driver uses this client's clock.
+            interval: Polling interval during an operation, in seconds or as a timedelta.
+            timeout: Maximum duration of an operation, in seconds or as a timedelta.
+            is_ready: Called for each deployed machine on every poll. Returns whether the machine is ready.
+            before_release: Called before an in-use machine is released. The release waits until the hook returns.
+            after_deploy: Called when a new machine is ready, and when a machine's pending release is cancelled. The
+                machine counts as available only after the hook returns.
+            before_service: Called before `service()` takes a machine out of service. If it raises, the machine stays in
+                service and no further machines are serviced.
+            after_service: Called after the machine is back in service.
+            shut_down: Called to shut down a drained machine that MAAS cannot shut down gracefully, for example with
+                `ssh … poweroff`.
         """
         hooks = {
             "is_ready": is_ready,
@@ -147,11 +162,11 @@ class _PoolDriver:
     @classmethod
     @checked
     def from_env(cls, *, interval: float | timedelta = 20, timeout: float | timedelta = 24 * 3600) -> Self:
-        """A driver over the MAAS that `MAAS_URL` and `MAAS_API_KEY` name.
+        """Creates a driver from the `MAAS_URL` and `MAAS_API_KEY` environment variables.
 
         Args:
-            interval: The time between two looks at a running operation, in seconds or as timedelta.
-            timeout: The longest an operation may take.
+            interval: Polling interval during an operation, in seconds or as a timedelta.
+            timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         client = maas.AsyncClient.from_env() if cls._awaited else maas.Client.from_env()
         return cls(client, interval=interval, timeout=timeout)
@@ -160,47 +175,50 @@ class _PoolDriver:
     def apply(
         self, document: Pools, *, agreed: Agreed = ANY, max_lost: int | str = ANY, timeout: float | timedelta | None = None
     ) -> Operation[AppliedPools]:
-        """Gets the machines that a document describes, replaces outdated ones, gives surplus ones back, or goes on with what an earlier run left.
+        """Reconciles the machine pools with the document, or resumes an interrupted run.
 
-        It can be called again at any time. To have it do what you have seen, and nothing else:
+        Allocates and deploys missing machines, replaces outdated machines and releases surplus machines. You can safely
+        repeat the call. To apply only the changes that you have reviewed, pass the preview as `agreed`:
 
         ```python
-        preview = driver.preview(pools)
+        preview = driver.preview(document)
         print(preview)
-        driver.apply(pools, agreed=preview).result()
+        driver.apply(document, agreed=preview).result()
         ```
 
         Args:
-            document: The pools as they should be.
-            agreed: A preview or its `agreement`, also from a saved plan. What would need more ends with `RefusedError` and the code `PLAN_CHANGED`.
-            max_lost: How many machines in use may be lost, such as 2 or `"20%"` of them. If it would be more, the call ends with `RefusedError` and the
-                code `TOO_MANY_LOST` before it changes anything. It comes before `max_lost` of the document.
-            timeout: The longest time for the whole operation, in seconds, instead of the driver's. What it has begun goes on then, and the
-                same call takes it up again.
+            document: The desired state of the machine pools.
+            agreed: A preview or its `agreement`, which can come from a saved plan. If the call needs to do more than
+                the preview showed, it raises `RefusedError` with the code `PLAN_CHANGED`.
+            max_lost: Maximum number of in-use machines to release or redeploy, such as 2 or `"20%"`. If the plan
+                exceeds it, the call raises `RefusedError` with the code `TOO_MANY_LOST` before it changes anything.
+                Overrides `max_lost` in the document.
+            timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
+                started continue after a timeout; repeat the call to resume.
         """
         return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, agreed, max_lost))
 
     @checked
     def delete(self, pools: str | Pools, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
-        """Gives all machines of these pools back. It takes the name or the document.
+        """Releases all machines in a document's pools.
 
-        With a document, machines that are workers of a Kubernetes cluster are drained first and leave it. By name they are given back whatever
-        runs on them.
+        If you pass the document, Kubernetes workers are drained and removed from their cluster first. If you pass only
+        its name, the machines are released without draining.
 
         Args:
-            pools: The name of the pools, or their document.
-            agreed: What `preview_delete()` has shown, or its `agreement`. No other machine is given back: the call ends with `RefusedError` and the
-                code `PLAN_CHANGED` instead.
-            timeout: That of `apply()`.
+            pools: The document, or its name.
+            agreed: The result of `preview_delete()`, or its `agreement`. If the call would release any other machine,
+                it raises `RefusedError` with the code `PLAN_CHANGED` instead.
+            timeout: See `apply()`.
         """
         asked = _written(pools) if isinstance(pools, Mapping) else _name_of(pools)
         return self._begin("delete", asked, ReleasedPools, _limits(timeout, agreed))
 
     def watch(self, pools: str | os.PathLike[str] | Pools) -> Operation[None]:
-        """Keeps pools as described until it is stopped, by Ctrl-C, `stop()` or the end of the loop over its events.
+        """Reconciles the machine pools continuously, replacing machines that fail.
 
-        It takes a document, or the path of a file, which is read again when it has changed. It replaces machines that fail, and goes on
-        after failures of MAAS.
+        Accepts a document or a file path. The file is reloaded when it changes. The operation continues after MAAS
+        errors. To stop it, press Ctrl-C, call `stop()` or leave the loop over its events.
         """
         asked = _written(pools) if isinstance(pools, Mapping) else os.fspath(pools)
         return self._begin("watch", asked, type(None), _limits())
@@ -220,23 +238,25 @@ class _PoolDriver:
         agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
-        """Restarts the servers of a document's pools in turns, or has MAAS test them, while the others carry on.
+        """Runs a rolling restart, or rolling MAAS hardware tests, on the machines in a document's pools.
 
-        Workers of a Kubernetes cluster are drained first. The first failure stops the rest, and that server stays out of service. The same call
-        goes on after an interruption, or once the server was mended, with those that are left.
+        Kubernetes workers are drained first. The first failure stops the operation, and the failed machine stays out of
+        service. After an interruption or a repair, repeat the call to continue with the remaining machines.
 
         Args:
-            document: The pools.
-            tests: Names or tags of MAAS's testing scripts. Without any, the servers are restarted.
-            parameters: What the scripts take: `{"firmware-r740": {"version": "2.19"}}`.
-            pools: The pools, by name; all without any.
-            max_parallel: So many servers may be away at the same time, with those that are locked, in maintenance, or out of service for another call.
-            between: The pause after each server, in seconds or as timedelta.
-            older_than: Only servers that have not passed all of the tests for this time, in seconds or as timedelta.
-            allow_power_cut: Whether servers may lose their power while their systems run, if neither MAAS nor the driver's `shut_down` can have these shut
-                down. Without it they are refused.
-            agreed: What `preview_service()` has shown for the same arguments, or its `agreement`: no other server is switched off.
-            timeout: The longest time for the whole operation, in seconds, instead of the driver's.
+            document: The document that describes the machine pools.
+            tests: Names or tags of the MAAS testing scripts to run. If empty, the machines are restarted instead.
+            parameters: Parameters for each script, such as `{"firmware-r740": {"version": "2.19"}}`.
+            pools: Names of the machine pools to service. Default: all pools.
+            max_parallel: Maximum number of unavailable machines, including machines that are locked, in maintenance, or
+                being serviced by another call.
+            between: Delay after each machine, in seconds or as a timedelta.
+            older_than: Skip machines that passed all of the tests within this period, in seconds or as a timedelta.
+            allow_power_cut: Allow a hard power-off if neither MAAS nor the driver's `shut_down` hook can shut a machine
+                down gracefully. Without it, the driver refuses to service such machines.
+            agreed: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
+                it lists are powered off.
+            timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, agreed))
@@ -245,16 +265,16 @@ class _PoolDriver:
     def repair(
         self, document: Pools, *, machines: Sequence[str] = (), watch: bool = False, timeout: float | timedelta | None = None
     ) -> Operation[RepairedServers]:
-        """Brings servers of a document's pools back that do not answer any more, as `repair` of their pool allows it.
+        """Repairs unreachable machines, following the `repair` policy of each machine pool.
 
-        One that cannot be brought back is marked as broken, and another machine is taken, if `ready.replace_after_s` is there. Nothing else of the
-        document is carried out.
+        If `ready.replace_after_s` is set, a machine that cannot be repaired is marked Broken and replaced. Other
+        changes in the document are not applied.
 
         Args:
-            document: The pools.
-            machines: Host names of servers that are repaired now, whatever they answer and the document allows.
-            watch: Whether it goes on until it is stopped.
-            timeout: The longest time for the whole operation, in seconds, instead of the driver's.
+            document: The document that describes the machine pools.
+            machines: Hostnames of machines to repair immediately, regardless of their health and the repair policy.
+            watch: Keep monitoring and repairing until the operation is stopped.
+            timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
         return self._begin("repair", [_written(document), _repair(machines, None, watch)], RepairedServers, _limits(timeout))
 
@@ -270,24 +290,50 @@ def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[st
 
 
 class PoolDriver(_PoolDriver):
-    """Carries pools of machines out on one MAAS region. It keeps nothing between calls: what it knows it reads from MAAS."""
+    """Manages machine pools in one MAAS region, without Palette.
+
+    A machine pool is a group of machines that are deployed with the same configuration. Describe the pools in a
+    `PoolsDocument`, call `preview()` to see the plan, and call `apply()` to allocate, deploy, replace and release
+    machines. The driver is stateless: each call reads the current state from MAAS. Use `AsyncPoolDriver` for asyncio.
+
+    ```python
+    from palette_maas.pools import PoolDriver, PoolsDocument
+
+    driver = PoolDriver.from_env()
+    document = PoolsDocument.read("pools.yaml")
+    preview = driver.preview(document)
+    print(preview)
+    driver.apply(document, agreed=preview).result()
+    print(driver.status(document))
+    ```
+    """
 
     __slots__ = ()
 
     def check(self, document: Pools) -> Preflight:
-        """Whether `apply()` could carry the document out, with everything that was found at once. Changes nothing."""
+        """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
         return given(Preflight, self._native.ask("check", _written(document)))
 
     def preview(self, document: Pools) -> PoolsPreview:
-        """What `apply()` would do. Changes nothing. What stands in the way is in `blockers`."""
+        """Returns the plan for `apply()`, without changing anything.
+
+        `blockers` lists the problems that would prevent the operation.
+        """
         return given(PoolsPreview, self._native.ask("preview", _written(document)))
 
     def preview_delete(self, pools: str | Pools) -> DeletionPreview:
-        """What `delete()` would give back, to agree to: `driver.delete("lab", agreed=preview)`. Changes nothing. What stands in the way is in `blockers`."""
+        """Lists the resources that `delete()` would release, without changing anything.
+
+        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        would prevent the deletion.
+        """
         return given(DeletionPreview, self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
 
     def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
-        """Which servers do not answer, and what `repair()` would do. Changes nothing, and does not call `is_ready`."""
+        """Lists the unreachable machines and the steps that `repair()` would take.
+
+        Changes nothing, and does not call the `is_ready` hook.
+        """
         return given(RepairPreview, self._native.ask("preview_repair", [_written(document), _repair(machines, None, False)]))
 
     def preview_service(
@@ -302,85 +348,112 @@ class PoolDriver(_PoolDriver):
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
     ) -> ServicePreview:
-        """What `service()` would do with these arguments. Changes nothing. What stands in the way is in `blockers`."""
+        """Returns the plan for `service()` with these arguments, without changing anything.
+
+        `blockers` lists the problems that would prevent the operation.
+        """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
 
     def list(self) -> dict[str, Look]:
-        """All pools that machines of MAAS belong to, by the names of their documents."""
+        """Returns the status of all machine pools in the MAAS region, keyed by document name."""
         return given(dict[str, Look], self._native.ask("list", None))
 
     def get(self, name: str) -> Look:
-        """The pools of this name. If there are none, `NotFoundError` says which there are."""
+        """Returns the status of the machine pools with this document name.
+
+        Raises:
+            NotFoundError: No machine pools have this name. The message lists the names that exist.
+        """
         return given(Look, self._native.ask("get", _name_of(name)))
 
     def describe(self, name: str) -> PoolsDocument:
-        """The document of the pools of this name: applying it changes nothing, and `to_yaml()` writes it. Warnings say what MAAS does not know of it."""
+        """Exports existing machine pools as a document.
+
+        Applying the exported document changes nothing. Use `to_yaml()` to save it. Warnings name the settings that
+        cannot be recovered from MAAS.
+        """
         return cast(PoolsDocument, PoolsDocument._shaped(self._native.ask("describe", _name_of(name))))
 
     def status(self, pools: str | Pools) -> Look:
-        """The machines of these pools as MAAS shows them now."""
+        """Returns the current MAAS status of the machines in a document's pools."""
         return given(Look, self._native.ask("status", _name_of(pools)))
 
     def remove(self, pools: str | Pools, machine: str) -> None:
-        """Has a machine leave, by its host name or system id: the next `apply()` gives it back and gets another one in its place.
+        """Marks a machine for removal from its pool, by hostname or system ID.
 
-        For a week these pools do not take it again, unless `readmit()` lets them.
+        The next `apply()` releases the machine and allocates a replacement. The pools do not allocate the machine again
+        for a week, unless you call `readmit()`.
         """
         self._native.ask("remove", [_name_of(pools), machine])
 
     def readmit(self, pools: str | Pools, machine: str) -> None:
-        """Lets these pools take a machine again that was removed, or that they avoid because it has failed."""
+        """Makes a removed or failed machine eligible for allocation to these machine pools again."""
         self._native.ask("readmit", [_name_of(pools), machine])
 
     def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
-        """Has a machine left alone, or all of a zone or with a tag: they are neither replaced nor given back nor taken. Returns their names.
+        """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
 
-        They get the tag `maintenance` in MAAS, which needs an administrator's key.
+        Machines in maintenance are not replaced, released or allocated. This adds the MAAS tag `maintenance`, which
+        requires an admin API key.
         """
         return cast("builtins.list[str]", self._native.ask("begin_maintenance", _machines(machine, zone, tag)))
 
     def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
-        """Ends what `begin_maintenance()` began. Returns the names of the machines."""
+        """Takes machines out of maintenance, and returns their hostnames."""
         return cast("builtins.list[str]", self._native.ask("end_maintenance", _machines(machine, zone, tag)))
 
     def scale(self, pools: str | Pools, size: int, pool: str | None = None) -> str:
-        """Gives a pool another size without its document, within `min_size` and `max_size` that this sets, and returns its name.
+        """Sets the size of a machine pool without editing the document, and returns the pool's name.
 
-        The next `apply()` carries it out, or `watch()` within a minute. The pool need not be named where only one can be scaled.
+        The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
+        running `watch()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
         return cast(str, self._native.ask("scale", [_name_of(pools), pool, size]))
 
     def pause(self, pools: str | Pools) -> None:
-        """Has nobody's `apply()` change anything of these pools until `resume()`. `delete()` still gives them back."""
+        """Pauses the machine pools, so that no `apply()` in any process changes them until you call `resume()`.
+
+        `delete()` still releases the machines.
+        """
         self._native.ask("pause", _name_of(pools))
 
     def resume(self, pools: str | Pools) -> None:
-        """Ends what `pause()` began, and has a rollout tried again that was suspended because its machines failed."""
+        """Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed."""
         self._native.ask("resume", _name_of(pools))
 
 
 class AsyncPoolDriver(_PoolDriver):
-    """The same for asyncio."""
+    """The asyncio version of `PoolDriver`. Methods that do not return an `Operation` are coroutines."""
 
     __slots__ = ()
 
     _awaited = True
 
     async def check(self, document: Pools) -> Preflight:
-        """Whether `apply()` could carry the document out, with everything that was found at once. Changes nothing."""
+        """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
         return given(Preflight, await self._native.ask("check", _written(document)))
 
     async def preview(self, document: Pools) -> PoolsPreview:
-        """What `apply()` would do. Changes nothing. What stands in the way is in `blockers`."""
+        """Returns the plan for `apply()`, without changing anything.
+
+        `blockers` lists the problems that would prevent the operation.
+        """
         return given(PoolsPreview, await self._native.ask("preview", _written(document)))
 
     async def preview_delete(self, pools: str | Pools) -> DeletionPreview:
-        """What `delete()` would give back, to agree to: `driver.delete("lab", agreed=preview)`. Changes nothing. What stands in the way is in `blockers`."""
+        """Lists the resources that `delete()` would release, without changing anything.
+
+        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        would prevent the deletion.
+        """
         return given(DeletionPreview, await self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
 
     async def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
-        """Which servers do not answer, and what `repair()` would do. Changes nothing, and does not call `is_ready`."""
+        """Lists the unreachable machines and the steps that `repair()` would take.
+
+        Changes nothing, and does not call the `is_ready` hook.
+        """
         return given(RepairPreview, await self._native.ask("preview_repair", [_written(document), _repair(machines, None, False)]))
 
     async def preview_service(
@@ -395,59 +468,76 @@ class AsyncPoolDriver(_PoolDriver):
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
     ) -> ServicePreview:
-        """What `service()` would do with these arguments. Changes nothing. What stands in the way is in `blockers`."""
+        """Returns the plan for `service()` with these arguments, without changing anything.
+
+        `blockers` lists the problems that would prevent the operation.
+        """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, await self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
 
     async def list(self) -> dict[str, Look]:
-        """All pools that machines of MAAS belong to, by the names of their documents."""
+        """Returns the status of all machine pools in the MAAS region, keyed by document name."""
         return given(dict[str, Look], await self._native.ask("list", None))
 
     async def get(self, name: str) -> Look:
-        """The pools of this name. If there are none, `NotFoundError` says which there are."""
+        """Returns the status of the machine pools with this document name.
+
+        Raises:
+            NotFoundError: No machine pools have this name. The message lists the names that exist.
+        """
         return given(Look, await self._native.ask("get", _name_of(name)))
 
     async def describe(self, name: str) -> PoolsDocument:
-        """The document of the pools of this name: applying it changes nothing, and `to_yaml()` writes it. Warnings say what MAAS does not know of it."""
+        """Exports existing machine pools as a document.
+
+        Applying the exported document changes nothing. Use `to_yaml()` to save it. Warnings name the settings that
+        cannot be recovered from MAAS.
+        """
         return cast(PoolsDocument, PoolsDocument._shaped(await self._native.ask("describe", _name_of(name))))
 
     async def status(self, pools: str | Pools) -> Look:
-        """The machines of these pools as MAAS shows them now."""
+        """Returns the current MAAS status of the machines in a document's pools."""
         return given(Look, await self._native.ask("status", _name_of(pools)))
 
     async def remove(self, pools: str | Pools, machine: str) -> None:
-        """Has a machine leave, by its host name or system id: the next `apply()` gives it back and gets another one in its place.
+        """Marks a machine for removal from its pool, by hostname or system ID.
 
-        For a week these pools do not take it again, unless `readmit()` lets them.
+        The next `apply()` releases the machine and allocates a replacement. The pools do not allocate the machine again
+        for a week, unless you call `readmit()`.
         """
         await self._native.ask("remove", [_name_of(pools), machine])
 
     async def readmit(self, pools: str | Pools, machine: str) -> None:
-        """Lets these pools take a machine again that was removed, or that they avoid because it has failed."""
+        """Makes a removed or failed machine eligible for allocation to these machine pools again."""
         await self._native.ask("readmit", [_name_of(pools), machine])
 
     async def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
-        """Has a machine left alone, or all of a zone or with a tag: they are neither replaced nor given back nor taken. Returns their names.
+        """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
 
-        They get the tag `maintenance` in MAAS, which needs an administrator's key.
+        Machines in maintenance are not replaced, released or allocated. This adds the MAAS tag `maintenance`, which
+        requires an admin API key.
         """
         return cast("builtins.list[str]", await self._native.ask("begin_maintenance", _machines(machine, zone, tag)))
 
     async def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
-        """Ends what `begin_maintenance()` began. Returns the names of the machines."""
+        """Takes machines out of maintenance, and returns their hostnames."""
         return cast("builtins.list[str]", await self._native.ask("end_maintenance", _machines(machine, zone, tag)))
 
     async def scale(self, pools: str | Pools, size: int, pool: str | None = None) -> str:
-        """Gives a pool another size without its document, within `min_size` and `max_size` that this sets, and returns its name.
+        """Sets the size of a machine pool without editing the document, and returns the pool's name.
 
-        The next `apply()` carries it out, or `watch()` within a minute. The pool need not be named where only one can be scaled.
+        The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
+        running `watch()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
         return cast(str, await self._native.ask("scale", [_name_of(pools), pool, size]))
 
     async def pause(self, pools: str | Pools) -> None:
-        """Has nobody's `apply()` change anything of these pools until `resume()`. `delete()` still gives them back."""
+        """Pauses the machine pools, so that no `apply()` in any process changes them until you call `resume()`.
+
+        `delete()` still releases the machines.
+        """
         await self._native.ask("pause", _name_of(pools))
 
     async def resume(self, pools: str | Pools) -> None:
-        """Ends what `pause()` began, and has a rollout tried again that was suspended because its machines failed."""
+        """Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed."""
         await self._native.ask("resume", _name_of(pools))

@@ -1,4 +1,4 @@
-"""Simulated MAAS and Palette servers on loopback, with a simulated clock and faults that can be ordered."""
+"""Simulated MAAS and Palette servers on loopback, with a simulated clock and fault injection."""
 
 from __future__ import annotations
 
@@ -31,17 +31,18 @@ def start(
     healthy: bool = False,
     machines: int = 0,
 ) -> Testbed:
-    """Starts the simulated servers on loopback.
+    """Starts the simulated MAAS and Palette servers on loopback.
 
     Args:
-        speed: Simulated seconds per second.
-        seed: That of everything random.
-        start_time: The simulated time at the start, with a time zone. Default now.
-        paused: Whether the simulated clock stands until it is told to go on.
-        port: The port of MAAS. Default any.
-        tls: Whether to serve HTTPS, with a certificate of the testbed's own authority.
-        healthy: Whether to repair the machines that fail in the recorded region.
-        machines: So many machines: the recorded ones, and as many copies of the free ones as it takes.
+        speed: Simulated seconds per real second.
+        seed: Seed for the simulator's random numbers.
+        start_time: Initial simulated time, as a timezone-aware datetime. Default: now.
+        paused: Start with the simulated clock paused.
+        port: The port to listen on. Default: any free port.
+        tls: Serve HTTPS, with a certificate signed by the testbed's own CA.
+        healthy: Make every machine work. By default, the machines that failed in the recorded MAAS region also fail in
+            the simulator.
+        machines: Total number of machines. The simulator adds copies of the free recorded machines to reach it.
     """
     return _native.start(
         speed=speed, seed=seed, start_time=start_time, paused=paused, port=port, tls=tls, healthy=healthy, machines=machines
@@ -49,16 +50,20 @@ def start(
 
 
 _entered: list[tuple[Clock, dict[str, str | None]]] = []
-"""Of each testbed that the environment names: its clock, and what the variables were before."""
+"""For each active `environment()` block: the testbed's clock and the previous values of the variables."""
 
 
 @contextmanager
 def environment(testbed: Testbed) -> Generator[Testbed]:
-    """Lets `from_env()` reach these servers, in their time: for programs that know nothing of simulations.
+    """Sets environment variables so that `from_env()` clients use this testbed and its simulated clock.
 
-    Within it, `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT` are the testbed's, and
-    `PALETTE_MAAS_SIMULATED_CLOCK` leads programs that are started here to its clock. With `tls`, `SSL_CERT_FILE` names
-    its certificate. Where several testbeds overlap, the latest whose block has not ended counts.
+    Use it to test code without modifying it. Inside the `with` block:
+
+    - `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT` point to the testbed.
+    - `PALETTE_MAAS_SIMULATED_CLOCK` shares the simulated clock with child processes.
+    - With `tls`, `SSL_CERT_FILE` points to the testbed's CA certificate.
+
+    If several blocks overlap, the most recent block that is still open takes effect.
     """
     ours = testbed._environment()
     before = {name: os.environ.get(name) for name in ours}

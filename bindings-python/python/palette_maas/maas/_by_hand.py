@@ -1,4 +1,4 @@
-"""What the definitions of MAAS's calls do not say."""
+"""Hand-written additions to the generated MAAS client and models."""
 
 from __future__ import annotations
 
@@ -13,11 +13,23 @@ from .._native import Response
 
 Value = Union[str, int, float, bool, None]
 Fields = Mapping[str, Union[Value, Sequence[Value]]]
-"""Fields of a query or a form; a list repeats its name, `None` is left out."""
+"""Query or form parameters. A list value repeats the parameter, and `None` omits it."""
 
 
 class Blocking(_client.Blocking):
-    """A client with `call`."""
+    """A blocking client for the MAAS API.
+
+    Collections such as `client.machines` list and create objects. Handles such as `client.machine("node02")` act on one
+    object. `call()` sends a raw request to any endpoint. Use `AsyncClient` for asyncio.
+
+    ```python
+    from palette_maas import maas
+
+    with maas.Client.from_env() as client:  # Reads MAAS_URL and MAAS_API_KEY.
+        for machine in client.machines.list(status="Ready"):
+            print(machine.hostname, machine.cpu_count)
+    ```
+    """
 
     __slots__ = ()
 
@@ -33,25 +45,25 @@ class Blocking(_client.Blocking):
         content_type: str | None = None,
         timeout: float | timedelta | None = None,
     ) -> Response:
-        """Any call of the API, with the same credentials, retries and errors as all others.
+        """Sends a raw request to any MAAS endpoint, with the client's authentication, retries and error handling.
 
-        A GET, PUT or DELETE is repeated after a failure in doubt, a POST is not.
+        If the outcome of a request is unknown, GET, PUT and DELETE are retried, but POST is not.
 
         Args:
             method: The HTTP method.
-            path: Relative to the API's base, with its final slash: `tags/`, `machines/p77gwg/`.
-            query: The query; an operation is its field `op`.
-            form: What nearly every operation takes.
-            body: Anything else than a form.
-            content_type: The type of `body`. Default `application/octet-stream`.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            path: The path relative to the API base URL, with the trailing slash: `tags/`, `machines/p77gwg/`.
+            query: Query parameters. Put the name of a MAAS operation in `op`.
+            form: Form fields, which most MAAS operations expect.
+            body: A raw request body, for endpoints that do not take a form.
+            content_type: The content type of `body`. Default: `application/octet-stream`.
+            timeout: Timeout for each attempt, in seconds. Overrides the client's timeout.
         """
         content = {"query": query, "form": form, "body": body, "content_type": content_type}
         return self._client.call(method, path, content, timeout)
 
 
 class Awaited(_client.Awaited):
-    """A client with `call`."""
+    """Base class of the asyncio MAAS client, which adds `call()`."""
 
     __slots__ = ()
 
@@ -67,13 +79,13 @@ class Awaited(_client.Awaited):
         content_type: str | None = None,
         timeout: float | timedelta | None = None,
     ) -> Response:
-        """Any call of the API; see `Client.call`."""
+        """Sends a raw request to any MAAS endpoint. See `Client.call`."""
         content = {"query": query, "form": form, "body": body, "content_type": content_type}
         return await self._client.call(method, path, content, timeout)
 
 
 class Event(Model):
-    """An event that prints as a line of a log."""
+    """Base class of a MAAS event, which prints as one log line."""
 
     __slots__ = ()
 
@@ -86,7 +98,7 @@ class Event(Model):
 
 
 class EventPage(Model):
-    """A page that is walked through event by event."""
+    """Base class of a page of MAAS events. Iterating over the page yields its events."""
 
     __slots__ = ()
 

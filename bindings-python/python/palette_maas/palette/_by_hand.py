@@ -1,4 +1,4 @@
-"""What the definitions of Palette's calls do not say."""
+"""Hand-written additions to the generated Palette client and models."""
 
 from __future__ import annotations
 
@@ -13,26 +13,39 @@ from .._typing import Self
 
 Value = Union[str, int, float, bool, None]
 Fields = Mapping[str, Union[Value, Sequence[Value]]]
-"""Fields of a query; a list repeats its name, `None` is left out."""
+"""Query parameters. A list value repeats the parameter, and `None` omits it."""
 
 
 class _Scoped(_client._Connected):
     __slots__ = ()
 
     def project(self, name_or_uid: str) -> Self:
-        """The same client, closed with this one, whose calls apply to this project.
+        """Returns a client scoped to a project. Closing either client closes both.
 
-        A name is looked up once, at the first call; a project that does not exist is the `ScopeError` of that call.
+        A project name is resolved once, on the first call. That call raises `ScopeError` if the project does not exist.
         """
         return self._of(self._client.scoped(name_or_uid))
 
     def tenant(self) -> Self:
-        """The same client, closed with this one, whose calls apply to the tenant."""
+        """Returns a client scoped to the tenant. Closing either client closes both."""
         return self._of(self._client.scoped(None))
 
 
 class Blocking(_Scoped, _client.Blocking):
-    """A client with `call`, `project` and `tenant`."""
+    """A blocking client for the Palette API.
+
+    Collections such as `client.clusters` list and create objects. Handles such as `client.cluster("edge-lab")` act on
+    one object. Calls apply to a project or to the tenant; `project()` and `tenant()` change the scope. `call()` sends a
+    raw request to any endpoint. Use `AsyncClient` for asyncio.
+
+    ```python
+    from palette_maas import palette
+
+    with palette.Client.from_env() as client:  # Reads PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT.
+        for profile in client.cluster_profiles.list():
+            print(profile.metadata.name)
+    ```
+    """
 
     __slots__ = ()
 
@@ -46,23 +59,25 @@ class Blocking(_Scoped, _client.Blocking):
         body: Any = None,
         timeout: float | timedelta | None = None,
     ) -> Any:
-        """Any call of the API, with the same credentials, scope, retries and errors as all others.
+        """Sends a raw request to any Palette endpoint, with the client's authentication, scope and retries.
+
+        Raises the same errors as the typed methods.
 
         Args:
             method: The HTTP method.
-            path: With the version: `/v1/spectroclusters/{uid}`.
-            query: The query.
-            body: What is sent as JSON.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            path: The path, including the API version: `/v1/spectroclusters/{uid}`.
+            query: Query parameters.
+            body: The request body, sent as JSON.
+            timeout: Timeout for each attempt, in seconds. Overrides the client's timeout.
 
         Returns:
-            The answer's JSON as plain data; `None` if there is none.
+            The parsed JSON response, or `None` if the response has no body.
         """
         return self._client.call(method, path, {"query": query, "body": body}, timeout)
 
 
 class Awaited(_Scoped, _client.Awaited):
-    """A client with `call`, `project` and `tenant`."""
+    """Base class of the asyncio Palette client, which adds `call()`, `project()` and `tenant()`."""
 
     __slots__ = ()
 
@@ -76,16 +91,16 @@ class Awaited(_Scoped, _client.Awaited):
         body: Any = None,
         timeout: float | timedelta | None = None,
     ) -> Any:
-        """Any call of the API; see `Client.call`."""
+        """Sends a raw request to any Palette endpoint. See `Client.call`."""
         return await self._client.call(method, path, {"query": query, "body": body}, timeout)
 
 
 class NodePool(Model):
-    """A node pool that can be sent back."""
+    """Base class of a Palette node pool, which adds `to_options()`."""
 
     __slots__ = ()
 
     def to_options(self) -> palette.NodePoolOptions:
-        """The options that leave the pool as it is, to change and send back with `NodePoolHandle.update`."""
+        """Returns the pool's current settings as options that you can edit and pass to `NodePoolHandle.update`."""
         options: palette.NodePoolOptions = _native.node_pool_options(self)
         return options
