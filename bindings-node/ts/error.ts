@@ -72,7 +72,7 @@ const KIND = Symbol.for('palette-maas.kind');
  * import { maas, PaletteMaasError } from 'palette-maas';
  *
  * try {
- *   await new maas.Client().machines.allocate({ cpu_count: 4096 });
+ *   await new maas.Client().machines.allocate({ min_cpu: 4096 });
  * } catch (error) {
  *   if (!(error instanceof PaletteMaasError)) throw error;
  *   console.log(error.code, error.hint);

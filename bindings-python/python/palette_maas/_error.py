@@ -17,7 +17,7 @@ class Error(Exception):
     from palette_maas import maas
 
     try:
-        maas.Client.from_env().machines.allocate(cpu_count=4096)
+        maas.Client.from_env().machines.allocate(min_cpu=4096)
     except palette_maas.Error as error:
         print(error.code, error.message, error.hint)
     ```

@@ -1,4 +1,4 @@
-//! Archives written without compression: the containers and their checksums are all there.
+//! Writes valid archives, with headers and checksums but without compression.
 
 /// CRC-32 as xz and gzip use it.
 fn crc32(bytes: &[u8]) -> u32 {
@@ -86,7 +86,7 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
     xz
 }
 
-/// A `.tar.gz` of one file.
+/// Builds a `.tar.gz` archive that contains one file.
 #[must_use]
 pub fn tar_gz(name: &str, content: &[u8]) -> Vec<u8> {
     let mut tar = tar_header(name, content.len()).to_vec();

@@ -1,4 +1,4 @@
-//! A request as a handler sees it: the pieces of the path, the operation, the query, the form and who signed it.
+//! A parsed request for a handler: path segments, operation, query, form and authenticated user.
 
 use super::form::Form;
 use super::oauth::User;

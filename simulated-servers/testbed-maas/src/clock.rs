@@ -1,7 +1,7 @@
-//! The simulated clock: it can be started at any instant, run fast, be paused and be moved forward by hand.
+//! The simulated clock, which can start at any time, run fast, be paused and be advanced manually.
 //!
-//! Everything a server of the testbed writes into a body or the `Date` header and every timer of the simulated machines and clusters follows this clock. The
-//! other clock, wall time, rules signatures and is not touched here.
+//! Timestamps in response bodies, the `Date` header, and all machine and cluster timers follow this clock. Request
+//! signatures are checked against real time instead.
 
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -19,7 +19,7 @@ const PATIENCE: Duration = Duration::from_secs(10);
 /// The same for a timer that nobody waits for yet.
 const PATIENCE_UNAWAITED: Duration = Duration::from_millis(100);
 
-/// Simulated time, shared by all clones. Cheap to clone; safe to use from many tasks.
+/// The simulated clock. Clones are cheap, share the same time, and are safe to use from many tasks.
 #[derive(Clone, Debug)]
 pub struct SimClock {
     inner: Arc<Inner>,
@@ -72,7 +72,7 @@ impl State {
     }
 }
 
-/// A timer on the clock, until it is dropped: [`SimClock::advance`] goes no further before.
+/// A guard that stops [`SimClock::advance`] from passing a deadline until the guard is dropped.
 #[derive(Debug)]
 pub struct Registration {
     clock: SimClock,
@@ -86,7 +86,7 @@ impl Drop for Registration {
 }
 
 impl SimClock {
-    /// A clock that shows `start` now and runs `speed` simulated seconds per wall second.
+    /// Creates a clock that starts at `start` and runs at `speed` simulated seconds per real second.
     ///
     /// # Errors
     /// [`TestbedError::InvalidSpeed`] if `speed` is not a positive finite number.
@@ -108,47 +108,47 @@ impl SimClock {
         })
     }
 
-    /// The simulated instant.
+    /// Returns the current simulated time.
     #[must_use]
     pub fn now(&self) -> Timestamp {
         timestamp(self.now_micros())
     }
 
-    /// The simulated instant in milliseconds since the Unix epoch.
+    /// Returns the current simulated time in milliseconds since the Unix epoch.
     #[must_use]
     pub fn now_millis(&self) -> i64 {
         self.now_micros().div_euclid(1000)
     }
 
-    /// The simulated instant in microseconds since the Unix epoch.
+    /// Returns the current simulated time in microseconds since the Unix epoch.
     #[must_use]
     pub fn now_micros(&self) -> i64 {
         self.state().now()
     }
 
-    /// Simulated seconds per wall second.
+    /// Returns the clock's speed, in simulated seconds per real second.
     #[must_use]
     pub fn speed(&self) -> f64 {
         self.state().speed
     }
 
-    /// Whether the clock stands still.
+    /// Returns whether the clock is paused.
     #[must_use]
     pub fn is_paused(&self) -> bool {
         self.state().paused
     }
 
-    /// Stops the clock; only [`advance`](Self::advance) moves it then.
+    /// Pauses the clock. While it is paused, only [`advance`](Self::advance) moves it.
     pub fn pause(&self) {
         self.change(|state| state.paused = true);
     }
 
-    /// Lets the clock run on.
+    /// Resumes the clock after a pause.
     pub fn resume(&self) {
         self.change(|state| state.paused = false);
     }
 
-    /// Changes the speed from now on.
+    /// Sets the clock's speed, in simulated seconds per real second.
     ///
     /// # Errors
     /// [`TestbedError::InvalidSpeed`] if `speed` is not a positive finite number.
@@ -158,11 +158,13 @@ impl SimClock {
         Ok(())
     }
 
-    /// Keeps a file up to date from which other processes take the time: `wall_us` and `simulated_us`, the same instant on both clocks in microseconds since
-    /// the Unix epoch, and `speed`, which is 0 while the clock stands still.
+    /// Writes the clock's state to a file and keeps the file up to date, so that other processes can share the clock.
+    ///
+    /// The file has three values. `wall_us` and `simulated_us` give the same instant in real and simulated time, in
+    /// microseconds since the Unix epoch. `speed` is 0 while the clock is paused.
     ///
     /// # Errors
-    /// If the file cannot be written.
+    /// Fails if the file cannot be written.
     pub fn write_to(&self, file: PathBuf) -> std::io::Result<()> {
         let mut state = self.state();
         state.write_to(&file)?;
@@ -178,12 +180,12 @@ impl SimClock {
         )
     }
 
-    /// Waits until the clock shows `deadline` or later.
+    /// Waits until the simulated time reaches `deadline`.
     pub fn sleep_until(&self, deadline: Timestamp) -> impl Future<Output = ()> + Send + 'static {
         self.sleep_until_micros(deadline.as_microsecond())
     }
 
-    /// Waits until the clock shows so many microseconds since the Unix epoch, or more.
+    /// Waits until the simulated time reaches `deadline`, given in microseconds since the Unix epoch.
     pub fn sleep_until_micros(&self, deadline: i64) -> impl Future<Output = ()> + Send + 'static {
         let registration = self.register(deadline, false);
         async move {
@@ -210,14 +212,18 @@ impl SimClock {
         }
     }
 
-    /// Keeps [`advance`](Self::advance) from going beyond this instant, in microseconds since the Unix epoch, until what is returned is dropped.
+    /// Stops [`advance`](Self::advance) from passing `deadline` until the returned guard is dropped.
+    ///
+    /// `deadline` is in microseconds since the Unix epoch.
     #[must_use]
     pub fn hold_at_micros(&self, deadline: i64) -> Registration {
         self.register(deadline, true)
     }
 
-    /// Moves the clock forward by `duration`, firing the timers on the way one after another in the order of their deadlines:
-    /// each is due at its own instant, and what its owner then schedules within the span is due in the same call.
+    /// Advances the clock by `duration`, firing timers in deadline order.
+    ///
+    /// Each timer fires at its own simulated time. Timers that are scheduled along the way also fire if they fall
+    /// within `duration`.
     pub async fn advance(&self, duration: Duration) {
         let target = self
             .now_micros()
@@ -238,7 +244,8 @@ impl SimClock {
         self.jump_to(target);
     }
 
-    /// Sets the clock to `start`, keeping speed and pause. Timers that are waiting keep their deadlines.
+    /// Resets the simulated time to `start`. The speed, the paused state and the deadlines of pending timers do not
+    /// change.
     pub fn restart(&self, start: Timestamp) {
         self.change(|state| state.rebase(start.as_microsecond()));
     }
@@ -321,7 +328,7 @@ impl SimClock {
     }
 }
 
-/// What a background task is to be told. [`SimClock::advance`] goes no further until the task has done something about it.
+/// A wake-up signal for a background task. [`SimClock::advance`] waits until the task has handled the signal.
 #[derive(Debug)]
 pub struct Notice {
     clock: SimClock,
@@ -331,7 +338,7 @@ pub struct Notice {
 }
 
 impl Notice {
-    /// For a task that waits with this clock.
+    /// Creates a signal for a task that uses this clock.
     #[must_use]
     pub fn new(clock: SimClock) -> Self {
         Self {
@@ -341,7 +348,7 @@ impl Notice {
         }
     }
 
-    /// Tells the task.
+    /// Wakes the background task.
     pub fn give(&self) {
         if let Some(holds) = &mut *self.holds() {
             holds.push(self.clock.hold_at_micros(self.clock.now_micros()));
@@ -349,12 +356,14 @@ impl Notice {
         self.given.notify_one();
     }
 
-    /// Waits until the task is told something.
+    /// Waits until [`give`](Self::give) is called.
     pub async fn given(&self) {
         self.given.notified().await;
     }
 
-    /// What holds the clock since the task was told. To be dropped when it has done what follows, and its next timer stands.
+    /// Takes the guards that have held the clock since the task was woken.
+    ///
+    /// Drop them after the task has handled the signal and set its next timer.
     #[must_use]
     pub fn take(&self) -> Vec<Registration> {
         self.holds().replace(Vec::new()).unwrap_or_default()

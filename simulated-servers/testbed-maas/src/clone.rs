@@ -1,4 +1,4 @@
-//! `machines/?op=clone`: storage and interfaces of one machine for others.
+//! `machines/?op=clone`: copies one machine's storage and interface configuration to other machines.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,4 @@
-//! Commissioning, testing, rescue mode, repair: what an administrator does to machines.
+//! Admin actions on machines: commissioning, testing, rescue mode and repair.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Many machines: copies of the recorded ones, each with names, numbers and addresses of its own.
+//! Builds large regions by copying the recorded machines, with unique names, IDs and addresses.
 
 use serde_json::Value;
 

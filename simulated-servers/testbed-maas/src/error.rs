@@ -1,6 +1,6 @@
-//! Why simulated servers do not start.
+//! Errors from starting or configuring the simulator.
 
-/// Why a testbed could not be started or a setting was refused.
+/// An error from starting or configuring a testbed.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum TestbedError {
@@ -14,32 +14,32 @@ pub enum TestbedError {
         "cannot listen on 127.0.0.1:{port}: {source}; choose another port, or 0 for any free one"
     )]
     Listen {
-        /// The port asked for.
+        /// The requested port.
         port: u16,
-        /// What the operating system said.
+        /// The operating system's error.
         source: std::io::Error,
     },
     /// The embedded inventory could not be read.
     #[error("the embedded inventory cannot be read: {0}")]
     Inventory(#[from] serde_json::Error),
-    /// The text is no region that was saved.
+    /// The input is not a valid region snapshot.
     #[error("this is no saved region: {0}")]
     Region(serde_json::Error),
-    /// A later release has saved this region.
+    /// The region snapshot was written by a newer release, in a format that this release cannot read.
     #[error(
         "the region was saved by a later release, in version {0} of such files, and this one reads up to version {known}: update palette-maas",
         known = crate::SavedRegion::VERSION
     )]
     NewerRegion(u64),
-    /// So many machines take more memory than most computers have.
+    /// The number of machines exceeds [`MOST_MACHINES`](crate::MOST_MACHINES), the limit that bounds memory use.
     #[error("{0} machines are too many: the simulated region has up to {most}", most = crate::MOST_MACHINES)]
     TooManyMachines(usize),
-    /// The files for programs in other processes could not be written.
+    /// The clock or certificate file for other processes could not be written.
     #[error(
         "cannot write the files for programs in other processes: {0}; is the folder for temporary files writable?"
     )]
     Files(std::io::Error),
-    /// The self-signed certificate could not be made.
+    /// The self-signed certificate could not be generated.
     #[error("cannot make a certificate: {0}")]
     Tls(String),
 }

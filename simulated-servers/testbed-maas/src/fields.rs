@@ -1,4 +1,4 @@
-//! Forms being read: fields with their checks, whose refusals are gathered by field.
+//! Validates form fields and collects the errors by field name.
 
 use serde_json::{Map, Value, json};
 

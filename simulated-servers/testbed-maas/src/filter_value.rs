@@ -1,4 +1,4 @@
-//! What the values of constraints mean, and how they are refused.
+//! Parses and validates the values of constraints and filters.
 
 use serde_json::Value;
 

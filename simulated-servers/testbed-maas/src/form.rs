@@ -1,4 +1,4 @@
-//! The fields and files of a request's body, as Django reads them.
+//! Parses the form fields and files in a request body, as Django does.
 
 use base64::Engine;
 use bytes::Bytes;
@@ -8,12 +8,13 @@ use serde_json::Value;
 use super::call::{all, last};
 use super::reply::Reply;
 
-/// What the body held.
+/// The form fields and uploaded files of a request body.
 #[derive(Clone, Debug, Default)]
 pub struct Form {
-    /// Names and values in order; files are in `files`.
+    /// The names and values of the non-file fields, in request order.
     pub fields: Vec<(String, String)>,
-    /// Name of the field and content; a body that is no form is one without a name.
+    /// The field name and content of each uploaded file. A body that is not a form appears as one file with an empty
+    /// name.
     pub files: Vec<(String, Bytes)>,
     /// How the body was written.
     pub(crate) kind: FormKind,
@@ -86,7 +87,7 @@ impl Form {
         })
     }
 
-    /// Reads a form of the content type `multipart/form-data`; `None` if it is none.
+    /// Parses a `multipart/form-data` body. Returns `None` if the body is not such a form.
     #[must_use]
     pub fn multipart(content_type: &str, body: Bytes) -> Option<Self> {
         let boundary = multer::parse_boundary(content_type).ok()?;

@@ -1,4 +1,4 @@
-//! The disks that are in a machine, whether MAAS knows them or not, and whether their content survived.
+//! Tracks each machine's physical disks, including disks unknown to MAAS, and whether their data was wiped.
 
 use serde::Serialize;
 
@@ -9,27 +9,31 @@ use super::state::State;
 use super::status::Status;
 use super::storage::{Backing, BlockDevice, Formatted};
 
-/// A physical disk of a machine, and what became of its content.
+/// A physical disk of a simulated machine, and whether its data was wiped.
 ///
-/// MAAS clears the beginning of every disk that it knows when it installs a system to disk, whether the storage configuration mentions that disk or not.
-/// A disk whose entry was deleted from MAAS stays in the machine and keeps its content, until the disks are erased for a release: that finds all of them.
-/// A deployment to memory clears none.
+/// - Deploying to disk clears the start of every disk that MAAS knows, even if the storage configuration does not use
+///   it.
+/// - A disk deleted from MAAS stays in the machine and keeps its data. Erasing on release clears that disk too.
+/// - An ephemeral (in-memory) deployment clears no disks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Disk {
-    /// The name that the machine's system gives it, such as `sda`.
+    /// The device name, such as `sda`.
     pub name: String,
     /// The serial number; empty if it has none.
     pub serial: String,
-    /// Its size in bytes.
+    /// The disk size in bytes.
     pub size: u64,
-    /// Whether MAAS has an entry for it. One that was deleted comes back when the machine is commissioned, or deployed with hardware sync.
+    /// Whether MAAS has a record of the disk.
+    ///
+    /// A disk deleted from MAAS reappears when the machine is commissioned, or deployed with hardware sync.
     pub known: bool,
-    /// Whether the content is still there that it had at the start, or when [`Region::fill_disks`](super::Region::fill_disks) was last called.
+    /// Whether the disk's data is intact since the start, or since the last
+    /// [`Region::fill_disks`](super::Region::fill_disks).
     pub survived: bool,
-    /// What ended the content first: `deployment of ubuntu/jammy`, `disk erasing` or `test fio`.
+    /// The action that first wiped the disk, such as `deployment of ubuntu/jammy`, `disk erasing` or `test fio`.
     pub wiped_by: Option<String>,
-    /// When that was, in simulated milliseconds since the Unix epoch.
+    /// The simulated time at which the disk was wiped, in milliseconds since the Unix epoch.
     pub wiped_at_ms: Option<i64>,
 }
 
@@ -166,26 +170,29 @@ impl State {
 }
 
 impl super::Region {
-    /// The physical disks of the machine with this host name, those included that were deleted from MAAS, and whether their content survived.
+    /// Returns the machine's physical disks, including disks deleted from MAAS, and whether their data survived.
     ///
     /// ```
-    /// # fn look(region: &testbed_maas::Region) -> Result<(), testbed_maas::RegionError> {
-    /// let disks = region.disks("node12")?;
-    /// assert!(disks.iter().all(|disk| disk.known && disk.survived));
-    /// # Ok(())
-    /// # }
+    /// # mod palette_maas { pub mod testbed { pub use testbed_maas as maas; } }
+    /// use palette_maas::testbed::maas::{Region, RegionError};
+    ///
+    /// fn assert_data_is_intact(region: &Region) -> Result<(), RegionError> {
+    ///     let disks = region.disks("node12")?;
+    ///     assert!(disks.iter().all(|disk| disk.known && disk.survived));
+    ///     Ok(())
+    /// }
     /// ```
     ///
     /// # Errors
-    /// [`RegionError`] if no machine has this name.
+    /// [`RegionError`] if no machine has this hostname.
     pub fn disks(&self, hostname: &str) -> Result<Vec<Disk>, RegionError> {
         self.on_machine_named(hostname, |state, at| state.disks(at))
     }
 
-    /// Writes new data onto all disks of the machine with this host name: [`disks`](Self::disks) says from now on whether these survive.
+    /// Writes new data to all of the machine's disks. [`disks`](Self::disks) then reports whether this data survives.
     ///
     /// # Errors
-    /// [`RegionError`] if no machine has this name.
+    /// [`RegionError`] if no machine has this hostname.
     pub fn fill_disks(&self, hostname: &str) -> Result<Vec<Disk>, RegionError> {
         self.on_machine_named(hostname, |state, at| {
             for disk in &mut state.nodes[at].disks {

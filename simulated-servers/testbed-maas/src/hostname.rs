@@ -1,4 +1,4 @@
-//! Host names, which are labels as in DNS and unique over all domains.
+//! Validates hostnames, which must be DNS labels and unique across all domains.
 
 use super::state::State;
 

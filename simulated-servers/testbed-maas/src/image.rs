@@ -1,4 +1,4 @@
-//! Which image and kernel a deployment installs.
+//! Selects the image and kernel for a deployment.
 
 use serde_json::Value;
 

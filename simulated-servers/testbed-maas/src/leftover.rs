@@ -1,23 +1,24 @@
-//! What a test did not give back.
+//! Resources that a test did not clean up.
 
 use serde::{Deserialize, Serialize};
 
-/// Something that was not there at the start and is still there: a machine that is not free again, a pool that nobody deleted, a cluster.
+/// A resource that a test did not clean up, such as an unreleased machine, a resource pool or a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Leftover {
-    /// `machine`, `zone`, `resource_pool`, `subnet`, `cluster`, `cloud_account`, …
+    /// The type of resource, such as `machine`, `zone`, `resource_pool`, `subnet`, `cluster` or `cloud_account`.
     pub kind: String,
-    /// The identifier in its server.
+    /// The resource's ID in MAAS or Palette.
     pub id: String,
-    /// The name a user knows it by.
+    /// The resource's name, such as a hostname.
     pub name: String,
-    /// What about it is left over.
+    /// How the resource differs from the initial state.
     pub detail: String,
 }
 
 impl Leftover {
-    /// A leftover of this kind, with its identifier, its name and what about it is left over.
+    /// Creates a leftover from the resource's type, ID and name, and a description of how it differs from the initial
+    /// state.
     #[must_use]
     pub fn new(kind: &str, id: &str, name: &str, detail: &str) -> Self {
         Self {

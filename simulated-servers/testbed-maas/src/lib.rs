@@ -1,6 +1,7 @@
-//! The simulated MAAS region: its state, its HTTP API and an interface for those who work on its machines in the same process.
+//! A simulated MAAS region, with its HTTP API and an in-process API for controlling its machines.
 //!
-//! State is JSON as a real MAAS 3.7.3 sent it, changed by MAAS's rules; no model of a client has a part in it.
+//! The state is JSON recorded from a real MAAS 3.7.3 server, and it changes according to MAAS's rules. The simulator
+//! does not use the client's models.
 
 mod archive;
 mod call;
@@ -85,7 +86,7 @@ pub const USER1_KEY: &str =
 pub const USER2_KEY: &str =
     "user2ConsumerKey00:user2TokenKey00000:user2TokenSecret0000000000000000";
 
-/// A region has at most so many machines: each takes some 80 kB of memory once it was listed.
+/// Maximum number of machines in a region. Each machine uses about 80 kB of memory after it has been listed.
 pub const MOST_MACHINES: usize = 25_000;
 
 fn check_size(machines: usize) -> Result<(), TestbedError> {
@@ -99,29 +100,29 @@ fn check_size(machines: usize) -> Result<(), TestbedError> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MachineChange {
-    /// Which machine.
+    /// The machine's system ID.
     pub system_id: String,
-    /// The label of the status it left.
+    /// The name of the previous status.
     pub from: &'static str,
-    /// The label of the status it has now.
+    /// The name of the new status.
     pub to: &'static str,
     /// Simulated time in milliseconds since the Unix epoch.
     pub at_ms: i64,
 }
 
-/// A refusal of the region in its own words.
+/// An error from the simulated region, with the status and message that the MAAS API would return.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("MAAS answers {status}: {message}")]
 #[non_exhaustive]
 pub struct RegionError {
-    /// The HTTP status the API would answer.
+    /// The HTTP status that the MAAS API would return.
     pub status: u16,
-    /// The text the API would answer.
+    /// The error message that the MAAS API would return.
     pub message: String,
 }
 
 impl RegionError {
-    /// A refusal with this status and text.
+    /// Creates an error from an HTTP status and a message.
     #[must_use]
     pub fn new(status: u16, message: String) -> Self {
         Self { status, message }
@@ -172,7 +173,7 @@ impl Changes {
     }
 }
 
-/// The region. Clones share it.
+/// A simulated MAAS region. Clones share the same state.
 #[derive(Clone)]
 pub struct Region {
     inner: Arc<Inner>,
@@ -195,10 +196,10 @@ impl std::fmt::Debug for Region {
 }
 
 impl Region {
-    /// The recorded region, with what it begins with besides.
+    /// Creates a region from the recorded inventory and the settings in `beginning`.
     ///
     /// # Errors
-    /// [`TestbedError`] if the path of further objects is none of a list, or there are too many machines.
+    /// [`TestbedError`] if an extra object's path is not a MAAS list endpoint, or if there are too many machines.
     pub fn new(clock: SimClock, beginning: Beginning) -> Result<Self, TestbedError> {
         let saved = beginning.region.list("machines/").map_or(0, <[_]>::len);
         check_size(saved.max(beginning.machines))?;
@@ -221,7 +222,7 @@ impl Region {
         })
     }
 
-    /// Keeps the timers firing when nobody asks, so that subscribers hear of changes in time.
+    /// Starts a background task that fires timers between requests, so that subscribers see changes on time.
     pub fn run_timers(&self, tasks: &TaskTracker, stop: &CancellationToken) {
         let (region, stop) = (self.clone(), stop.clone());
         tasks.spawn(async move {
@@ -246,7 +247,7 @@ impl Region {
         });
     }
 
-    /// Puts everything back as it was at the start.
+    /// Resets the region to its initial state.
     pub fn reset(&self) {
         let inner = &self.inner;
         let fresh = State::from_inventory(
@@ -262,7 +263,9 @@ impl Region {
         }
     }
 
-    /// The answer to a request to a path below `/MAAS/`, with a [`PowerCut`] among its extensions if a running system lost its power by it.
+    /// Handles an HTTP request for a path under `/MAAS/`.
+    ///
+    /// If the request powers off a running machine without a shutdown, the response has a [`PowerCut`] extension.
     #[must_use]
     pub fn answer(&self, parts: &http::request::Parts, body: &Bytes) -> Response<Bytes> {
         let mut state = self.state();
@@ -273,7 +276,7 @@ impl Region {
         response
     }
 
-    /// Whether this is somebody's API key.
+    /// Returns whether the API key belongs to a user of this region.
     #[must_use]
     pub fn accepts(&self, api_key: &str) -> bool {
         let state = self.state();
@@ -310,13 +313,13 @@ impl Region {
         Ok(act(&mut state, at)?)
     }
 
-    /// All machines.
+    /// Returns all machines.
     #[must_use]
     pub fn machines(&self) -> Vec<MachineSummary> {
         self.machines_that(|_, _| true)
     }
 
-    /// The machines that are wanted by their system id and annotations.
+    /// Returns the machines that match a predicate on their system ID and workload annotations.
     pub fn machines_that(
         &self,
         is_wanted: impl Fn(&str, &Map<String, Value>) -> bool,
@@ -329,7 +332,7 @@ impl Region {
             .collect()
     }
 
-    /// One machine.
+    /// Returns the machine with this system ID.
     #[must_use]
     pub fn machine(&self, system_id: &str) -> Option<MachineSummary> {
         let state = self.state();
@@ -337,7 +340,7 @@ impl Region {
         node.is_machine().then(|| state.summary(node))
     }
 
-    /// The machine with this host name.
+    /// Returns the machine with this hostname.
     #[must_use]
     pub fn machine_named(&self, hostname: &str) -> Option<MachineSummary> {
         let state = self.state();
@@ -346,13 +349,13 @@ impl Region {
         node.map(|node| state.summary(node))
     }
 
-    /// Status transitions from now on. A subscriber who falls 4,096 changes behind loses the oldest.
+    /// Subscribes to machine status transitions. A subscriber that lags by 4,096 transitions loses the oldest.
     #[must_use]
     pub fn subscribe(&self) -> broadcast::Receiver<MachineChange> {
         self.inner.changes.sender.subscribe()
     }
 
-    /// Notifies a background task of every status transition from now on, and whenever a deployed machine is switched on or off.
+    /// Wakes a background task on every status transition, and whenever a deployed machine is powered on or off.
     pub fn tell_of_changes(&self, notice: Arc<Notice>) {
         self.inner.changes.notices().push(notice);
     }
@@ -380,16 +383,18 @@ impl Region {
         })
     }
 
-    /// All VM hosts.
+    /// Returns all VM hosts.
     #[must_use]
     pub fn vm_hosts(&self) -> Vec<VmHostSummary> {
         vm_host::summaries(&self.state())
     }
 
-    /// Lets a VM host make a machine, which is commissioned at once, with these annotations. It is gone once it is given back.
+    /// Composes a virtual machine on a VM host, with the given workload annotations.
+    ///
+    /// The machine is commissioned immediately, and is deleted when it is released.
     ///
     /// # Errors
-    /// [`RegionError`] if the host has no room for it.
+    /// [`RegionError`] if the VM host does not have enough free resources.
     pub fn compose(
         &self,
         vm_host: u64,
@@ -405,7 +410,7 @@ impl Region {
         Ok(state.summary(&state.nodes[at]))
     }
 
-    /// Removes a machine at once.
+    /// Deletes a machine immediately.
     ///
     /// # Errors
     /// [`RegionError`] if there is no such machine.
@@ -416,7 +421,7 @@ impl Region {
         })
     }
 
-    /// Makes an LXD host of a deployed machine.
+    /// Registers a deployed machine as an LXD VM host.
     ///
     /// # Errors
     /// [`RegionError`] if there is no such machine.
@@ -427,7 +432,7 @@ impl Region {
         })
     }
 
-    /// Ends the VM hosts that a machine is, and their machines with them.
+    /// Deletes the VM hosts that run on a machine, together with their virtual machines.
     ///
     /// # Errors
     /// [`RegionError`] if there is no such machine.
@@ -435,10 +440,12 @@ impl Region {
         self.on_machine(system_id, |state, at| vm_host::give_up(state, at, true))
     }
 
-    /// Sets workload annotations of an owned machine; an empty value removes one. They last until the machine is Ready again.
+    /// Sets workload annotations on an owned machine. An empty value removes the annotation.
+    ///
+    /// The annotations are cleared when the machine returns to Ready.
     ///
     /// # Errors
-    /// [`RegionError`] if the machine belongs to nobody.
+    /// [`RegionError`] if the machine has no owner.
     pub fn annotate<'a>(
         &self,
         system_id: &str,
@@ -450,10 +457,10 @@ impl Region {
         })
     }
 
-    /// Begins to deploy a machine that its owner allocated. `distro_series` empty means the region's default.
+    /// Starts deploying an allocated machine. An empty `distro_series` selects the region's default.
     ///
     /// # Errors
-    /// [`RegionError`] if the status forbids it, the series is unknown or no address is free.
+    /// [`RegionError`] if the machine's status does not allow it, the series is unknown, or no IP address is free.
     pub fn deploy(
         &self,
         system_id: &str,
@@ -470,18 +477,20 @@ impl Region {
         })
     }
 
-    /// Begins to release a machine; with `erase` its disks are erased quickly first, and as a whole if the region is set so.
+    /// Starts releasing a machine.
+    ///
+    /// With `erase`, the disks get a quick erase first, or a full erase if the region's settings require it.
     ///
     /// # Errors
-    /// [`RegionError`] if the status forbids it.
+    /// [`RegionError`] if the machine's status does not allow it.
     pub fn release(&self, system_id: &str, erase: bool) -> Result<MachineSummary, RegionError> {
         self.release_after(system_id, erase.then_some(lifecycle::Erasure::Quick))
     }
 
-    /// Begins to release a machine, all of whose disks are erased first.
+    /// Starts releasing a machine, and fully erases all of its disks first.
     ///
     /// # Errors
-    /// [`RegionError`] if the status forbids it.
+    /// [`RegionError`] if the machine's status does not allow it.
     pub fn release_erased(&self, system_id: &str) -> Result<MachineSummary, RegionError> {
         self.release_after(system_id, Some(lifecycle::Erasure::Full))
     }
@@ -520,7 +529,7 @@ impl Region {
         })
     }
 
-    /// Lets a running deployment fail now, with this reason.
+    /// Makes a deployment that is in progress fail immediately with the given reason.
     ///
     /// # Errors
     /// [`RegionError`] if the machine is not Deploying.
@@ -535,14 +544,16 @@ impl Region {
         })
     }
 
-    /// Lets the next deployment of the machine with this host name fail, with this reason.
+    /// Makes the machine's next deployment fail with the given reason.
     pub fn fail_next_deploy(&self, hostname: &str, reason: &str) {
         let mut state = self.state();
         let hostname = state.hostname_of(hostname);
         state.deploy_orders.entry(hostname).or_default().fail = Some(reason.to_owned());
     }
 
-    /// Lets a testing script fail on the machine with this host name, with these last words: so many times, or until [`Region::pass_tests`].
+    /// Makes a testing script fail on the machine, with `output` as the end of its output.
+    ///
+    /// The script fails `times` times, or until you call [`Region::pass_tests`].
     pub fn fail_test(&self, hostname: &str, script: &str, output: &str, times: Option<u32>) {
         let mut state = self.state();
         let hostname = state.hostname_of(hostname);
@@ -555,14 +566,14 @@ impl Region {
         });
     }
 
-    /// Lets all tests of the machine with this host name pass again.
+    /// Makes all testing scripts pass again on the machine.
     pub fn pass_tests(&self, hostname: &str) {
         let mut state = self.state();
         let hostname = state.hostname_of(hostname);
         state.failing_tests.remove(&hostname);
     }
 
-    /// Has MAAS lose the power controller of the machine with this host name, or reach it again.
+    /// Makes the machine's BMC unreachable from MAAS, or reachable again if `is_lost` is false.
     pub fn lose_power_controller(&self, hostname: &str, is_lost: bool) {
         let mut state = self.state();
         let mut nodes = state.nodes.iter_mut();
@@ -575,15 +586,16 @@ impl Region {
         }
     }
 
-    /// Lets all further deployments of the machine with this host name last this long.
+    /// Sets the duration of the machine's future deployments, in simulated time.
     pub fn slow_deploy(&self, hostname: &str, lasts: Duration) {
         let mut state = self.state();
         let hostname = state.hostname_of(hostname);
         state.deploy_orders.entry(hostname).or_default().lasts = Some(lasts);
     }
 
-    /// Lets a full name in one of the region's domains stand for these addresses, as Palette does for the API server of a cluster. The name stays when the last
-    /// address goes.
+    /// Points a DNS name in one of the region's domains to these addresses, as Palette does for a cluster's API server.
+    ///
+    /// The DNS name remains after its last address is removed.
     ///
     /// # Errors
     /// [`RegionError`] if the region does not have the domain.
@@ -592,8 +604,9 @@ impl Region {
         Ok(())
     }
 
-    /// What was not there at the start: machines that are not back in their first status, objects that nobody deleted. The names that Palette gave to API servers
-    /// are left out, since it never deletes them.
+    /// Lists the machines that are not in their initial status, and the objects that were created but not deleted.
+    ///
+    /// The DNS names of cluster API servers are omitted, because Palette never deletes them.
     #[must_use]
     pub fn leftovers(&self) -> Vec<Leftover> {
         self.state().leftovers()

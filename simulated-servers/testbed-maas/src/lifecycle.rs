@@ -1,4 +1,4 @@
-//! What machines go through: allocation, deployment, release and what lies between, on the simulated clock.
+//! The machine lifecycle in simulated time: allocation, deployment, release and the intermediate states.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! MAC addresses, which people write in many ways and MAAS in one.
+//! Normalizes MAC addresses to the format that MAAS uses.
 
 /// The address as MAAS writes it: lower case, six parts, colons.
 pub(crate) fn normalised(text: &str) -> Option<String> {

@@ -1,4 +1,4 @@
-//! Constraints on machines: the filters of a list and what `op=allocate` asks for.
+//! Matches machines against list filters and `op=allocate` constraints.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What machines go through, as calls ask for it: allocate, deploy, release, commission, repair.
+//! Handlers for machine operations: allocate, deploy, release, commission and repair.
 
 use serde_json::{Map, Value, json};
 

@@ -1,4 +1,4 @@
-//! The hardware of machines that clients add. Nobody describes it: commissioning finds it, as in a machine that stands in a rack.
+//! Generates the hardware that commissioning discovers in machines added through the API.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Nodes: machines, devices and controllers, which are one thing to MAAS.
+//! The node model, which MAAS uses for machines, devices and controllers.
 
 use std::cell::RefCell;
 use std::collections::HashMap;

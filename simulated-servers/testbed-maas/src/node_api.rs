@@ -1,4 +1,4 @@
-//! `nodes/`, `machines/`, `devices/` and both kinds of controllers: what is done where, who may do it, and in which status.
+//! Routes, permissions and status checks for `nodes/`, `machines/`, `devices/` and both types of controller.
 
 use super::call::Call;
 use super::event::Level;

@@ -1,4 +1,4 @@
-//! `nodes/{system_id}/devices/`: what sits in the slots of a machine.
+//! `nodes/{system_id}/devices/`: the PCI and USB devices of a machine.
 
 use serde_json::{Value, json};
 

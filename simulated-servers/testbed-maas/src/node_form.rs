@@ -1,4 +1,4 @@
-//! Adding and changing nodes: the form for machines, devices and controllers.
+//! The form for creating and updating machines, devices and controllers.
 
 use serde_json::{Map, Value, json};
 

@@ -1,4 +1,4 @@
-//! The collections of nodes: lists with filters, and what is done with several nodes at once.
+//! Node collections: filtered lists and bulk operations.
 
 use serde_json::{Map, Value, json};
 

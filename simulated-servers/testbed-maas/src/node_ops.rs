@@ -1,4 +1,4 @@
-//! What is done with a single node of whatever kind: shown, annotated, switched, put back as it was found.
+//! Operations on a single node of any type: read, annotate, power control and restoring the commissioned configuration.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Nodes as the API shows them, put together from what they are derived from whenever they are shown.
+//! Renders nodes for API responses. Derived fields are computed on each read.
 
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};

@@ -1,4 +1,4 @@
-//! OAuth 1.0 with PLAINTEXT and HMAC-SHA1 signatures, checked as MAAS checks it, in the same order, by wall time.
+//! Verifies OAuth 1.0 PLAINTEXT and HMAC-SHA1 signatures in real time, with the same checks and order as MAAS.
 
 use std::collections::{BTreeMap, HashMap};
 

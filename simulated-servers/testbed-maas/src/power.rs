@@ -9,7 +9,7 @@ use super::power_type;
 use super::state::{Act, State};
 use crate::{Region, RegionError};
 
-/// Stands beside the answer to a request by which the system of a deployed machine lost its power, as an extension: the machine's host name.
+/// A response extension that holds the hostname of a deployed machine that the request powered off without a shutdown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PowerCut(pub String);
 
@@ -166,7 +166,7 @@ impl Region {
         })
     }
 
-    /// Lets the system of the machine with this host name take so long to start, whenever it is switched on from now on.
+    /// Sets how long the machine takes to boot after each power-on, in simulated time.
     pub fn slow_start(&self, hostname: &str, lasts: Duration) {
         let lasts = i64::try_from(lasts.as_micros()).unwrap_or(i64::MAX);
         let mut state = self.state();

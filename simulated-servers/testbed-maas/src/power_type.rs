@@ -1,4 +1,4 @@
-//! The ways in which machines are switched on and off, with their parameters, as the region describes them.
+//! The power types that the region supports, with their parameters.
 
 use std::sync::LazyLock;
 

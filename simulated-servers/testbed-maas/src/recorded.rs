@@ -1,4 +1,4 @@
-//! Reads nodes as a real region showed them.
+//! Loads nodes from responses recorded from a real MAAS region.
 
 use std::borrow::Cow;
 

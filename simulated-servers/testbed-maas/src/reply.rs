@@ -1,4 +1,4 @@
-//! Answers in the shapes MAAS gives them: which headers a status carries depends on who made it, the handler or an exception.
+//! Builds responses in MAAS's format. The headers depend on whether a handler or an exception produced the status.
 
 use bytes::Bytes;
 use http::{HeaderName, HeaderValue, Response, StatusCode, header};

@@ -1,4 +1,4 @@
-//! What the script that looks at a machine's hardware prints.
+//! Generates the output of the commissioning script that detects a machine's hardware.
 
 use serde_json::Value;
 

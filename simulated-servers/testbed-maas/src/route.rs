@@ -1,4 +1,5 @@
-//! Which handler answers: MAAS's rules about paths, slashes, operations, methods and logins, applied to its own table of endpoints.
+//! Routes requests to handlers, following MAAS's rules for paths, trailing slashes, operations, methods and
+//! authentication.
 
 use std::sync::LazyLock;
 

@@ -1,4 +1,4 @@
-//! A region as a file keeps it: whole lists as MAAS shows them.
+//! Region snapshots: files that hold the complete list responses of a MAAS region.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -9,12 +9,15 @@ use serde_json::{Map, Value};
 
 use crate::TestbedError;
 
-/// An object of a region as text, which takes a tenth of the memory: a region can have thousands of machines.
+/// One MAAS object in a region snapshot.
+///
+/// It is stored as JSON text, which uses a tenth of the memory of a parsed value. A region can have thousands of
+/// machines.
 #[derive(Clone, Debug)]
 pub struct SavedObject(Box<str>);
 
 impl SavedObject {
-    /// Its fields.
+    /// Parses the object and returns its fields.
     #[must_use]
     pub fn fields(&self) -> Map<String, Value> {
         // What was written from fields can be read again.
@@ -67,7 +70,9 @@ fn shorten(fields: &mut Map<String, Value>) {
     }
 }
 
-/// Lists of a region by their paths, such as `machines/`, with `vlans/` of all fabrics among them.
+/// A region snapshot: MAAS list responses keyed by API path, such as `machines/`.
+///
+/// `vlans/` holds the VLANs of all fabrics.
 #[derive(Clone, Debug, Default)]
 pub struct SavedRegion(BTreeMap<String, Vec<SavedObject>>);
 
@@ -75,14 +80,15 @@ pub struct SavedRegion(BTreeMap<String, Vec<SavedObject>>);
 const VERSION: &str = "version";
 
 impl SavedRegion {
-    /// The version of the files that [`write`](Self::write) writes. The first ones had none, and are read as well.
+    /// The file format version that [`write`](Self::write) produces. Older files without a version can still be read.
     pub const VERSION: u64 = 1;
 
-    /// Reads what [`write`](Self::write) has written.
+    /// Parses a region snapshot that [`write`](Self::write) produced.
     ///
     /// # Errors
-    /// [`TestbedError::NewerRegion`] if a later release has written it, [`TestbedError::TooManyMachines`], and [`TestbedError::Region`] if it is no
-    /// such file.
+    /// - [`TestbedError::NewerRegion`] if a newer release wrote the snapshot.
+    /// - [`TestbedError::TooManyMachines`] if the snapshot has too many machines.
+    /// - [`TestbedError::Region`] if the input is not a region snapshot.
     pub fn read(text: &[u8]) -> Result<Self, TestbedError> {
         #[derive(Deserialize)]
         struct Head {
@@ -105,23 +111,23 @@ impl SavedRegion {
         serde_json::from_slice(text).map_err(TestbedError::Region)
     }
 
-    /// Sets a list.
+    /// Sets the list of objects for an API path.
     pub fn insert(&mut self, path: &str, objects: Vec<SavedObject>) {
         self.0.insert(path.to_owned(), objects);
     }
 
-    /// The objects of a list; `None` if there is no such list.
+    /// Returns the objects for an API path, or `None` if the snapshot has no such list.
     #[must_use]
     pub fn list(&self, path: &str) -> Option<&[SavedObject]> {
         self.0.get(path).map(|objects| &**objects)
     }
 
-    /// All lists with their paths.
+    /// Iterates over all lists in the snapshot, with their API paths.
     pub fn lists(&self) -> impl Iterator<Item = (&str, &[SavedObject])> {
         self.0.iter().map(|(path, objects)| (&**path, &**objects))
     }
 
-    /// The text of a file, with one object in a line.
+    /// Serializes the snapshot, with one object per line.
     #[must_use]
     pub fn write(&self) -> String {
         let mut file = format!("{{\"{VERSION}\":{}", Self::VERSION);

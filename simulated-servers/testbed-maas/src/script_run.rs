@@ -1,4 +1,4 @@
-//! Scripts that ran on a node or are to run, and what became of them.
+//! Pending and completed script runs on a node, with their results.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Numbers as the database gives them out: each noun has a sequence of its own, which never goes back.
+//! Generates database-style IDs. Each object type has its own sequence, and IDs are never reused.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,4 @@
-//! What the region knows: the recorded inventory, what became of it, the events and the timers that are still to fire.
+//! The state of the region: its inventory, events and pending timers.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap, HashSet};

@@ -1,4 +1,4 @@
-//! Machines in short, for those who work on them in the same process.
+//! Summaries of machines and VM hosts for the in-process API.
 
 use std::collections::BTreeMap;
 
@@ -10,23 +10,23 @@ use super::object::kinds::KINDS;
 use super::state::State;
 use crate::Leftover;
 
-/// A machine in short, for those who work on it in process.
+/// The main fields of a simulated machine, as the in-process [`Region`](crate::Region) API returns them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct MachineSummary {
-    /// MAAS's identifier, six characters.
+    /// The six-character MAAS system ID.
     pub system_id: String,
-    /// The name without the domain.
+    /// The hostname, without the domain.
     pub hostname: String,
-    /// The name with the domain.
+    /// The fully qualified domain name.
     pub fqdn: String,
     /// The status as a label, such as `Failed deployment`.
     pub status: String,
-    /// What MAAS last said about it.
+    /// The latest MAAS status message.
     pub status_message: String,
-    /// Why it failed, if it did.
+    /// The reason for the machine's failure, if it has failed.
     pub error_description: String,
-    /// The user it belongs to.
+    /// The username of the machine's owner.
     pub owner: Option<String>,
     /// The `agent_name` given when it was allocated; empty otherwise.
     pub agent_name: String,
@@ -44,33 +44,34 @@ pub struct MachineSummary {
     pub cpu_count: u64,
     /// Memory in MiB.
     pub memory_mib: u64,
-    /// All disks together in MB (10⁶ bytes).
+    /// Total size of all disks, in MB (10⁶ bytes).
     pub storage_mb: f64,
-    /// The boot disk in bytes; 0 without one.
+    /// Size of the boot disk in bytes, or 0 if there is no boot disk.
     pub boot_disk_bytes: u64,
     /// The actual power state: `on`, `off`, `unknown` or `error`. The state that the MAAS API shows can lag behind it.
     pub power_state: String,
-    /// How often it was switched on.
+    /// Number of times that the machine has been powered on.
     pub starts: u32,
-    /// When its system has started, or will have, after it was switched on last: simulated milliseconds since the epoch.
+    /// The time at which the machine finishes booting after its last power-on, in simulated milliseconds since the
+    /// epoch.
     pub started_ms: i64,
-    /// Addresses.
+    /// The machine's IP addresses.
     pub ip_addresses: Vec<String>,
     /// The MAC address of the boot interface.
     pub mac_address: String,
-    /// The operating system; empty unless one is or is being installed.
+    /// The operating system. Empty unless the machine is deployed or deploying.
     pub osystem: String,
     /// The release of the operating system.
     pub distro_series: String,
-    /// Whether it is locked.
+    /// Whether the machine is locked.
     pub locked: bool,
 }
 
-/// A VM host in short: what it is, and what is left of it.
+/// The main fields of a simulated VM host, including its free resources.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct VmHostSummary {
-    /// MAAS's number.
+    /// The VM host's MAAS ID.
     pub id: u64,
     /// The name.
     pub name: String,
@@ -80,13 +81,13 @@ pub struct VmHostSummary {
     pub pool: String,
     /// The tags.
     pub tags: Vec<String>,
-    /// The machine that it is; empty if MAAS does not know it.
+    /// The system ID of the machine that runs the VM host. Empty if MAAS does not manage that machine.
     pub system_id: String,
-    /// Processor cores.
+    /// Number of free CPU cores.
     pub cores: u64,
-    /// Memory in MiB.
+    /// Free memory in MiB.
     pub memory_mib: u64,
-    /// Disk in bytes.
+    /// Free disk space in bytes.
     pub disk_bytes: u64,
 }
 

@@ -1,4 +1,4 @@
-//! How long the work of machines takes, and what else a region begins with.
+//! Durations of machine operations, and the other initial settings of a region.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,44 +7,52 @@ use serde_json::{Map, Value};
 
 use crate::SavedRegion;
 
-/// How long the work of machines takes on the simulated clock, and who does it. Each duration is the median; single runs spread around it.
+/// Durations of machine operations in simulated time, and whether rack controllers work.
+///
+/// Each duration is a median. Individual runs vary around it by up to `spread`.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Timings {
-    /// Switching power on or off.
+    /// Time to power a machine on or off.
     pub power: Duration,
-    /// Commissioning, without the tests after it.
+    /// Time to commission a machine, excluding the hardware tests.
     pub commissioning: Duration,
-    /// Hardware tests.
+    /// Time to run the hardware tests.
     pub testing: Duration,
-    /// Installing an operating system, from power on to `Deployed`.
+    /// Time to deploy a machine, from power-on to `Deployed`.
     pub deploy: Duration,
-    /// From `Releasing` to `Ready`.
+    /// Time from `Releasing` to `Ready`.
     pub release: Duration,
-    /// Erasing disks by the quick method.
+    /// Time for a quick disk erase.
     pub quick_erase: Duration,
-    /// Erasing disks byte by byte.
+    /// Time for a full disk erase.
     pub erase: Duration,
-    /// Entering rescue mode.
+    /// Time to enter rescue mode.
     pub rescue: Duration,
-    /// Leaving rescue mode.
+    /// Time to exit rescue mode.
     pub rescue_exit: Duration,
-    /// From `Deployed` to when the machine is to boot from its disk and not from the network; [`Duration::MAX`] means never.
+    /// Time from `Deployed` until the machine is set to boot from disk instead of the network. [`Duration::MAX`] means
+    /// never.
     pub disk_boot: Duration,
-    /// From the end of commissioning or testing to when a free machine is off; [`Duration::MAX`] means that it stays on.
+    /// Time from the end of commissioning or testing until a free machine powers off. [`Duration::MAX`] means that it
+    /// stays on.
     pub shutdown: Duration,
     /// Time from the end of a deployed machine's tests until the test system powers it off.
     pub test_shutdown: Duration,
     /// Interval at which MAAS queries each BMC. The stored power state lags by up to this time after a change that MAAS did not make.
     pub power_query: Duration,
-    /// The largest deviation from a median as a part of it, from 0 (always the median) to 1.
+    /// Maximum deviation from each median, as a fraction from 0 (no variation) to 1.
     pub spread: f64,
-    /// Whether rack controllers do their work. Without them VM hosts cannot be asked, and commissioning finds no hardware in machines that clients add.
+    /// Whether the region has working rack controllers.
+    ///
+    /// Without them, VM hosts are unreachable, and commissioning finds no hardware in machines added through the API.
     pub has_racks: bool,
 }
 
 impl Timings {
-    /// Those of the region that was recorded: its loop moved machines on after three to four seconds, and it had no rack controller that worked.
+    /// Returns the timings of the recorded region.
+    ///
+    /// Its machines changed status every three to four seconds, and it had no working rack controller.
     #[must_use]
     pub fn recorded() -> Self {
         let step = Duration::from_millis(3500);
@@ -90,19 +98,19 @@ impl Default for Timings {
     }
 }
 
-/// What a region begins with.
+/// The initial settings and contents of a simulated region.
 #[derive(Clone, Debug)]
 pub struct Beginning {
-    /// The seed of everything random.
+    /// Seed for the simulator's random numbers.
     pub seed: u64,
-    /// How long the work of machines takes.
+    /// Durations of machine operations, such as deployment.
     pub timings: Timings,
-    /// Whether the machines that fail in the recorded region are repaired.
+    /// Whether every machine works. If false, the machines that failed in the recorded region also fail here.
     pub healthy: bool,
-    /// How many machines there are at least.
+    /// Minimum number of machines in the region.
     pub machines: usize,
-    /// Whole lists that take the place of the recorded ones.
+    /// A region snapshot whose lists replace the recorded lists.
     pub region: Arc<SavedRegion>,
-    /// What the region has besides the inventory.
+    /// Extra objects to add to the region, keyed by the API path of their list.
     pub objects: Map<String, Value>,
 }

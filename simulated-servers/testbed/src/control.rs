@@ -1,21 +1,21 @@
-//! `/_testbed/`: the testbed controlled from outside its process, in JSON.
+//! `/_testbed/`: a JSON API for controlling the testbed from another process.
 //!
-//! | Method and path | What it does |
+//! | Method and path | Action |
 //! | --- | --- |
-//! | `GET /_testbed/` | addresses and keys |
-//! | `GET /_testbed/clock`, `PUT /_testbed/clock` | read; set any of `speed`, `paused` |
-//! | `POST /_testbed/clock/advance` | `{"seconds": 60}`: move forward, firing timers in order |
-//! | `GET`, `POST`, `DELETE /_testbed/faults` | list; order a [`Fault`](crate::Fault); cancel all |
-//! | `DELETE /_testbed/faults/{id}` | cancel one |
-//! | `GET`, `DELETE /_testbed/history` | requests seen; forget them |
-//! | `POST /_testbed/reset` | everything as at the start |
-//! | `POST /_testbed/stop` | ends the program that started the servers, if it listens |
-//! | `GET /_testbed/leftovers` | what differs from the start and should not |
-//! | `GET /_testbed/inventory` | the machines in short |
-//! | `GET`, `POST /_testbed/machines/{hostname}/disks` | the [disks](crate::maas::Disk) in a machine and whether their content survived; fill them with new data |
-//! | `PUT /_testbed/machines/{hostname}/deploy` | how the next deployments go: `{"fail": "reason"}`, `{"seconds": 5400}` |
-//! | `PUT /_testbed/machines/{hostname}/power` | whether MAAS reaches its power controller: `{"reachable": false}`; its system shut down from inside, or started: `{"on": false}`; how long it takes to start: `{"start_seconds": 1200}` |
-//! | `PUT /_testbed/machines/{hostname}/tests` | how its tests go: `{"fail": "memtester", "output": "last words", "times": 1}`; `{}` lets all pass |
+//! | `GET /_testbed/` | Get the URLs and API keys |
+//! | `GET`, `PUT /_testbed/clock` | Read the clock; set `speed` or `paused` |
+//! | `POST /_testbed/clock/advance` | Advance the clock and fire timers in order: `{"seconds": 60}` |
+//! | `GET`, `POST`, `DELETE /_testbed/faults` | List faults; inject a [`Fault`](crate::Fault); remove all faults |
+//! | `DELETE /_testbed/faults/{id}` | Remove one fault |
+//! | `GET`, `DELETE /_testbed/history` | List the received requests; clear the list |
+//! | `POST /_testbed/reset` | Reset to the initial state |
+//! | `POST /_testbed/stop` | Ask the process that started the servers to exit, if it waits for this request |
+//! | `GET /_testbed/leftovers` | List the resources that were not cleaned up |
+//! | `GET /_testbed/inventory` | List a summary of each machine |
+//! | `GET`, `POST /_testbed/machines/{hostname}/disks` | List the [disks](crate::maas::Disk) and whether their data survived; write new data to them |
+//! | `PUT /_testbed/machines/{hostname}/deploy` | Make deployments fail or take longer: `{"fail": "reason"}`, `{"seconds": 5400}` |
+//! | `PUT /_testbed/machines/{hostname}/power` | Make the BMC unreachable: `{"reachable": false}`; shut down or start the OS: `{"on": false}`; set the boot time: `{"start_seconds": 1200}` |
+//! | `PUT /_testbed/machines/{hostname}/tests` | Make a test fail: `{"fail": "memtester", "output": "bad memory", "times": 1}`; `{}` makes all tests pass |
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What leads programs in other processes to the simulated servers: variables, and the files that some of them name.
+//! Environment variables and files that point other processes to the simulated servers.
 
 use std::path::PathBuf;
 use std::sync::OnceLock;
@@ -12,22 +12,27 @@ use crate::{Testbed, TestbedError};
 pub(crate) struct Files(OnceLock<TempDir>);
 
 impl Testbed {
-    /// The variables that lead programs in other processes to these servers, in their time: all clients that are made from the environment read them.
+    /// Returns the environment variables that point another process to these servers and their simulated clock.
+    ///
+    /// Every client that is created from the environment reads them.
     ///
     /// ```
+    /// # mod palette_maas { pub use ::testbed; }
     /// # #[tokio::main(flavor = "current_thread")]
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    /// let testbed = testbed::Testbed::builder().speed(1000.0).start().await?;
-    /// let mut program = std::process::Command::new("my-program");
-    /// program.envs(testbed.environment()?);
+    /// use palette_maas::testbed::Testbed;
+    ///
+    /// let testbed = Testbed::builder().speed(1000.0).start().await?;
+    /// let mut command = std::process::Command::new("my-program");
+    /// command.envs(testbed.environment()?);
     /// # Ok(())
     /// # }
     /// ```
     ///
-    /// With HTTPS there is also `SSL_CERT_FILE`, the certificate of the testbed's own authority: such a program trusts no other.
+    /// With HTTPS, `SSL_CERT_FILE` points to the testbed's CA certificate. The process then trusts no other CA.
     ///
     /// # Errors
-    /// [`TestbedError::Files`] if the files that some of them name cannot be written.
+    /// [`TestbedError::Files`] if the clock file or the certificate file cannot be written.
     pub fn environment(&self) -> Result<Vec<(&'static str, String)>, TestbedError> {
         let mut variables = vec![
             ("MAAS_URL", self.maas_url()),

@@ -1,4 +1,4 @@
-//! Faults that can be ordered: per endpoint, a number of times, with a probability that a seed makes repeatable.
+//! Fault injection by endpoint, with an optional count and a seeded, repeatable probability.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -6,48 +6,48 @@ use serde::{Deserialize, Serialize};
 
 use crate::palette::Trouble;
 
-/// What goes wrong.
+/// The type of fault to inject.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum FaultKind {
-    /// The connection is closed without an answer.
+    /// Closes the connection without a response.
     Refuse,
-    /// Status line and headers are sent, then the connection is reset (TCP RST).
+    /// Sends the status line and headers, then resets the connection (TCP RST).
     ResetAfterHeaders,
-    /// The answer comes late, by this many milliseconds of wall time.
+    /// Delays the response.
     Delay {
-        /// Milliseconds of wall time.
+        /// The delay, in milliseconds of real time.
         ms: u64,
     },
-    /// Another answer than the server's.
+    /// Replaces the response with the given status and body.
     Status {
         /// The HTTP status, such as 409, 503 or 504.
         status: u16,
-        /// Seconds for a `Retry-After` header; without it the header is absent.
+        /// The `Retry-After` header in seconds. If `None`, the header is omitted.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         retry_after: Option<u64>,
-        /// The text of the body; a sentence that names the fault if absent.
+        /// The response body. Default: a sentence that describes the fault.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         body: Option<String>,
     },
-    /// The body ends after this many bytes although the headers promise all of it.
+    /// Truncates the response body, while the headers still announce its full length.
     Cut {
-        /// Bytes of the body that are still sent.
+        /// Number of body bytes to send.
         bytes: usize,
     },
-    /// The body is bytes that are neither text nor JSON; headers stay.
+    /// Replaces the response body with bytes that are neither text nor JSON. The headers are unchanged.
     Garbage,
-    /// The answer carries another content type.
+    /// Replaces the response's `Content-Type` header.
     ContentType {
         /// The value of the `Content-Type` header.
         value: String,
     },
-    /// Palette does what was asked, and from then on something is wrong with the cluster or the gateway that the request is about.
+    /// Processes the request, then causes a Palette failure in the cluster or gateway that the request targets.
     Trouble {
-        /// What is wrong.
+        /// The failure to cause.
         trouble: Trouble,
-        /// For how many seconds of simulated time; without an end if absent.
+        /// The duration of the failure, in simulated seconds. Default: unlimited.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         seconds: Option<u64>,
     },
@@ -68,36 +68,39 @@ impl FaultKind {
     }
 }
 
-/// An order for a fault: where, what, how often.
+/// A fault to inject: which requests it affects, what happens to them, and how often.
 ///
 /// ```
-/// use testbed::{Fault, FaultKind};
-/// let lost_answer = Fault::new("POST", "/MAAS/api/2.0/machines/", FaultKind::Refuse).op("allocate").deed_done().times(1);
-/// # let _ = lost_answer;
+/// # mod palette_maas { pub use ::testbed; }
+/// use palette_maas::testbed::{Fault, FaultKind};
+///
+/// // MAAS allocates a machine, but the response is lost.
+/// let fault = Fault::new("POST", "/MAAS/api/2.0/machines/", FaultKind::Refuse).op("allocate").deed_done().times(1);
+/// # let _ = fault;
 /// ```
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Fault {
-    /// The HTTP method; `*` for any.
+    /// The HTTP method to match, or `*` for any method.
     pub method: String,
-    /// The path; `*` stands for any characters, slashes included.
+    /// The request path to match. `*` matches any characters, including slashes.
     pub path: String,
-    /// Only requests with this `op` in the query or at the end of the path (`op-NAME`).
+    /// Match only requests for this MAAS operation, given as `op` in the query or as `op-NAME` at the end of the path.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub op: Option<String>,
-    /// How many matching requests pass untouched first.
+    /// Number of matching requests to let through before the fault starts.
     #[serde(default)]
     pub skip: u32,
-    /// How many times the fault happens; unlimited if absent.
+    /// Maximum number of requests to affect. Default: unlimited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
-    /// How likely a matching request meets it, from 0 to 1.
+    /// Probability that a matching request is affected, from 0 to 1.
     #[serde(default = "certain")]
     pub probability: f64,
-    /// Whether the server does what was asked although its answer is lost or replaced.
+    /// Whether the server still processes the request, even though its response is lost or replaced.
     #[serde(default)]
     pub deed_done: bool,
-    /// What happens.
+    /// The type of fault to inject.
     #[serde(flatten)]
     pub kind: FaultKind,
 }
@@ -107,7 +110,7 @@ fn certain() -> f64 {
 }
 
 impl Fault {
-    /// A fault for every request with this method (`*` for any) and path (`*` matches any characters), without limit.
+    /// Creates a fault that affects every request with this method and path. `*` is a wildcard in both.
     #[must_use]
     pub fn new(method: &str, path: &str, kind: FaultKind) -> Self {
         Self {
@@ -122,35 +125,35 @@ impl Fault {
         }
     }
 
-    /// Only requests of this MAAS operation.
+    /// Limits the fault to requests for this MAAS operation.
     #[must_use]
     pub fn op(mut self, op: &str) -> Self {
         self.op = Some(op.to_owned());
         self
     }
 
-    /// At most this many times.
+    /// Limits the fault to at most `count` requests.
     #[must_use]
     pub fn times(mut self, count: u32) -> Self {
         self.count = Some(count);
         self
     }
 
-    /// Lets the first `skip` matching requests pass.
+    /// Lets the first `skip` matching requests through before the fault starts.
     #[must_use]
     pub fn after(mut self, skip: u32) -> Self {
         self.skip = skip;
         self
     }
 
-    /// Happens with this probability, from 0 to 1.
+    /// Sets the probability that a matching request is affected, from 0 to 1.
     #[must_use]
     pub fn probability(mut self, probability: f64) -> Self {
         self.probability = probability;
         self
     }
 
-    /// The server carries the request out before the fault hides it.
+    /// Makes the server process the request before the fault drops or replaces the response.
     #[must_use]
     pub fn deed_done(mut self) -> Self {
         self.deed_done = true;
@@ -164,20 +167,20 @@ impl Fault {
     }
 }
 
-/// A fault with its number and what is left of it.
+/// An injected fault, with its ID and the number of times it has triggered.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct OrderedFault {
-    /// The number to cancel it with.
+    /// The ID to pass to [`Faults::cancel`].
     pub id: u64,
-    /// How often it has happened.
+    /// Number of times that the fault has triggered.
     pub happened: u32,
-    /// The order.
+    /// The definition of the fault.
     #[serde(flatten)]
     pub fault: Fault,
 }
 
-/// The faults in force. Clones share them.
+/// The set of injected faults. Clones share the same set.
 #[derive(Clone, Debug)]
 pub struct Faults {
     inner: Arc<Mutex<Orders>>,
@@ -201,7 +204,7 @@ impl Faults {
         }
     }
 
-    /// Orders a fault and returns its number. Faults are tried in the order in which they were ordered; the first that applies is used.
+    /// Injects a fault and returns its ID. If several faults apply to a request, the oldest is used.
     pub fn order(&self, fault: Fault) -> u64 {
         let mut orders = self.orders();
         orders.last_id += 1;
@@ -214,13 +217,13 @@ impl Faults {
         id
     }
 
-    /// All faults in force.
+    /// Returns all active faults.
     #[must_use]
     pub fn list(&self) -> Vec<OrderedFault> {
         self.orders().orders.clone()
     }
 
-    /// Cancels one fault; `false` if there is none with this number.
+    /// Removes a fault. Returns `false` if no fault has this ID.
     pub fn cancel(&self, id: u64) -> bool {
         let mut orders = self.orders();
         let before = orders.orders.len();
@@ -228,7 +231,7 @@ impl Faults {
         orders.orders.len() < before
     }
 
-    /// Cancels all faults.
+    /// Removes all faults.
     pub fn clear(&self) {
         self.orders().orders.clear();
     }

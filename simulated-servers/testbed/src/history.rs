@@ -1,4 +1,4 @@
-//! What the servers of the testbed were asked, in the order of arrival.
+//! The history of requests that the testbed received.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -10,11 +10,11 @@ const KEPT: usize = 10_000;
 /// How much of a body is kept, in bytes.
 const BODY_KEPT: usize = 16 * 1024;
 
-/// One request that arrived.
+/// A request that the testbed received.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct SeenRequest {
-    /// A growing number, from 1.
+    /// The request's sequence number, starting at 1.
     pub id: u64,
     /// Wall time of arrival in milliseconds since the Unix epoch.
     pub wall_ms: i64,
@@ -28,17 +28,19 @@ pub struct SeenRequest {
     pub query: String,
     /// Names and values of the headers, without credentials.
     pub headers: Vec<(String, String)>,
-    /// The body if it is text, cut at 16 KiB.
+    /// The request body if it is text, truncated to 16 KiB.
     pub body: String,
-    /// The status answered; `None` while the answer is being made and when none was given.
+    /// The HTTP status of the response. `None` if the request is still in progress or got no response.
     pub status: Option<u16>,
     /// The kind of fault that was applied, if any.
     pub fault: Option<String>,
-    /// The host name of the machine whose running system lost its power by this request. Releases and deployments, which are meant to end a system, do not count.
+    /// The hostname of the running machine that this request powered off without a shutdown, if any.
+    ///
+    /// Releases and deployments do not count, because they are expected to stop the machine.
     pub power_cut: Option<String>,
 }
 
-/// The list of requests seen. Clones share it.
+/// The history of received requests. Clones share the same history.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     inner: Arc<Mutex<Entries>>,
@@ -51,13 +53,13 @@ struct Entries {
 }
 
 impl History {
-    /// All requests kept, oldest first.
+    /// Returns the recorded requests, oldest first.
     #[must_use]
     pub fn requests(&self) -> Vec<SeenRequest> {
         self.entries().requests.iter().cloned().collect()
     }
 
-    /// How many requests with this method and a path that ends in `suffix` were seen.
+    /// Counts the requests that have this method and a path that ends in `suffix`.
     #[must_use]
     pub fn count(&self, method: &str, suffix: &str) -> usize {
         self.entries()
@@ -67,7 +69,7 @@ impl History {
             .count()
     }
 
-    /// Forgets everything.
+    /// Clears the history.
     pub fn clear(&self) {
         self.entries().requests.clear();
     }

@@ -1,25 +1,24 @@
-//! A simulated Canonical MAAS region and a simulated Spectro Cloud Palette on loopback, with a simulated clock and faults that can be ordered.
+//! Simulated MAAS and Palette servers on loopback, with a simulated clock and fault injection.
 //!
-//! The region is filled from the machine inventory that a real MAAS 3.7.3 sent, checks OAuth signatures, enforces MAAS's status transitions and lets machines
-//! take their time on the simulated clock. Palette works on that region's machines. Both are served over real HTTP on one port, so that any client can be pointed at them.
+//! The MAAS region starts with an inventory recorded from a real MAAS 3.7.3 server. It verifies OAuth signatures,
+//! enforces MAAS's status transitions, and runs machine operations in simulated time. The simulated Palette builds its
+//! clusters from that region's machines. Both are served over HTTP on one port, so any client can connect.
 //!
 //! ```
+//! # mod palette_maas { pub use ::testbed; }
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
-//! use testbed::{Fault, FaultKind, Testbed};
+//! use palette_maas::testbed::Testbed;
 //!
-//! let testbed = Testbed::builder().speed(1000.0).seed(7).start().await?;
-//! println!("{} with {}", testbed.maas_url(), testbed.maas_api_key());
-//! testbed.faults().order(Fault::new("GET", "/MAAS/api/2.0/zones/", FaultKind::Refuse).times(1));
-//! testbed.clock().advance(std::time::Duration::from_secs(3600)).await;
-//! assert!(testbed.leftovers().is_empty());
+//! let testbed = Testbed::builder().speed(1000.0).start().await?;
+//! println!("MAAS: {}, Palette: {}", testbed.maas_url(), testbed.palette_url());
 //! testbed.stop().await;
 //! # Ok(())
 //! # }
 //! ```
 //!
-//! The same is available from other processes: `cargo run -p testbed -- --help` starts the servers, and `/_testbed/` on the same port controls them in JSON
-//! (clock, faults, history, reset, leftovers, inventory, disks).
+//! To run the servers as a separate process, see `cargo run -p testbed -- --help`. The JSON API under `/_testbed/` on
+//! the same port controls the clock, faults, history, reset, leftovers, inventory and disks.
 
 mod control;
 mod environment;
@@ -64,7 +63,7 @@ impl Shared {
     }
 }
 
-/// Settings of a testbed; [`start`](Self::start) starts it.
+/// A builder for a [`Testbed`]. Call [`start`](Self::start) to start the servers.
 #[derive(Clone, Debug)]
 pub struct TestbedBuilder {
     speed: f64,
@@ -81,77 +80,82 @@ pub struct TestbedBuilder {
 }
 
 impl TestbedBuilder {
-    /// Simulated seconds per second; 1 if not set.
+    /// Sets the clock's speed, in simulated seconds per real second. Default: 1.
     #[must_use]
     pub fn speed(mut self, speed: f64) -> Self {
         self.speed = speed;
         self
     }
 
-    /// The simulated instant at the start; wall time if not set.
+    /// Sets the initial simulated time. Default: the current time.
     #[must_use]
     pub fn start_time(mut self, start: Timestamp) -> Self {
         self.start_time = Some(start);
         self
     }
 
-    /// The seed of everything random: faults, generated ids and the spread of durations; 0 if not set.
+    /// Sets the random seed for faults, generated IDs and the variation of durations. Default: 0.
     #[must_use]
     pub fn seed(mut self, seed: u64) -> Self {
         self.seed = seed;
         self
     }
 
-    /// Starts with the clock standing still.
+    /// Starts with the simulated clock paused.
     #[must_use]
     pub fn paused(mut self, paused: bool) -> Self {
         self.paused = paused;
         self
     }
 
-    /// The port on 127.0.0.1; any free one if 0 or not set.
+    /// Sets the port to listen on at 127.0.0.1. Default: 0, which selects a free port.
     #[must_use]
     pub fn port(mut self, port: u16) -> Self {
         self.port = port;
         self
     }
 
-    /// Serves HTTPS with a certificate of its own authority, see [`Testbed::ca_pem`].
+    /// Serves HTTPS, with a certificate signed by the testbed's own CA. See [`Testbed::ca_pem`].
     #[must_use]
     pub fn tls(mut self) -> Self {
         self.tls = true;
         self
     }
 
-    /// Repairs the machines that fail in the recorded region (`node22`, `node23`, `node24`).
+    /// Makes every machine work. By default, `node22`, `node23` and `node24` fail, as they did in the recorded region.
     #[must_use]
     pub fn healthy(mut self, healthy: bool) -> Self {
         self.healthy = healthy;
         self
     }
 
-    /// So many machines: the recorded ones, and as many copies of the free ones as it takes. Without it there are only the recorded ones.
+    /// Sets the total number of machines, by adding copies of the free recorded machines.
+    ///
+    /// By default, the region has only the recorded machines.
     #[must_use]
     pub fn machines(mut self, machines: usize) -> Self {
         self.machines = machines;
         self
     }
 
-    /// How long the work of machines takes; see [`Timings`] for what holds if not set.
+    /// Sets the durations of machine operations. See [`Timings`] for the defaults.
     #[must_use]
     pub fn timings(mut self, timings: Timings) -> Self {
         self.timings = timings;
         self
     }
 
-    /// Further objects that the region has from the start, by the paths of their lists; several calls add up.
+    /// Adds objects to the initial region, keyed by the API path of their list. Repeated calls accumulate.
     ///
-    /// Objects are written as MAAS shows them. Numbers, paths and whatever is unknown of a node may be left out; another object within one may be given by its
-    /// number or its name alone. A node with the host name of another takes its place.
+    /// Write each object in the format that MAAS returns. You can omit IDs, resource URIs and unknown node fields. A
+    /// nested object can be given by its ID or name alone. A node replaces any existing node with the same hostname.
     ///
     /// ```
-    /// # use serde_json::json;
-    /// let builder = testbed::Testbed::builder().objects([
+    /// # mod palette_maas { pub use ::testbed; }
+    /// use palette_maas::testbed::Testbed;
+    /// use serde_json::json;
+    ///
+    /// let builder = Testbed::builder().objects([
     ///     ("zones/", json!([{"name": "attic", "description": "upstairs"}])),
     ///     ("machines/", json!([{"hostname": "big", "status": 4, "cpu_count": 128, "memory": 1_048_576, "architecture": "amd64/generic"}])),
     ///     ("ipranges/", json!([{"subnet": 1, "type": "reserved", "start_ip": "10.10.0.5", "end_ip": "10.10.0.9", "user": "admin", "comment": ""}])),
@@ -174,14 +178,15 @@ impl TestbedBuilder {
         self
     }
 
-    /// Begins with another region than the recorded one: whole lists as MAAS shows them, by their paths, `vlans/` of all fabrics among them. Lists
-    /// that are not given stay the recorded ones.
+    /// Starts from a region snapshot: complete MAAS list responses, keyed by API path.
+    ///
+    /// `vlans/` holds the VLANs of all fabrics. Lists that you omit keep their recorded contents.
     #[must_use]
     pub fn like(self, region: serde_json::Map<String, serde_json::Value>) -> Self {
         self.like_saved(region.into())
     }
 
-    /// The same with a region that [`SavedRegion`](maas::SavedRegion) has read from a file.
+    /// Starts from a region snapshot that was read from a file with [`SavedRegion`](maas::SavedRegion).
     #[must_use]
     pub fn like_saved(mut self, region: maas::SavedRegion) -> Self {
         self.region = Arc::new(region);
@@ -191,7 +196,13 @@ impl TestbedBuilder {
     /// Starts the servers.
     ///
     /// # Errors
-    /// [`TestbedError`] if the speed is not one, there are too many machines, the port is taken, the certificate cannot be made or a path of further objects is none of a list.
+    /// [`TestbedError`] if:
+    ///
+    /// - The speed is not a positive number.
+    /// - There are too many machines.
+    /// - The port is in use.
+    /// - The certificate cannot be generated.
+    /// - A path passed to [`objects`](Self::objects) is not a MAAS list endpoint.
     pub fn start(self) -> BoxFuture<'static, Result<Testbed, TestbedError>> {
         Box::pin(async move {
             let start = self.start_time.unwrap_or_else(Timestamp::now);
@@ -265,7 +276,31 @@ impl TestbedBuilder {
     }
 }
 
-/// Running servers. Dropping it stops them.
+/// Simulated MAAS and Palette servers for tests, running on loopback.
+///
+/// Create a testbed with [`Testbed::builder`]. Dropping it stops the servers. Connect a client to
+/// [`maas_url`](Self::maas_url) or [`palette_url`](Self::palette_url), and give the client the simulated
+/// [`clock`](Self::clock) so that a deployment takes seconds. You can inject [`faults`](Self::faults), inspect the
+/// request [`history`](Self::history) and check for [`leftovers`](Self::leftovers).
+///
+/// ```
+/// # mod palette_maas { pub use ::testbed; }
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// use palette_maas::testbed::{Fault, FaultKind, Testbed};
+///
+/// let testbed = Testbed::builder().speed(1000.0).seed(7).start().await?;
+/// testbed.faults().order(Fault::new("GET", "/MAAS/api/2.0/zones/", FaultKind::Refuse).times(1));
+///
+/// // Run the code under test with this URL and API key.
+/// println!("{} {}", testbed.maas_url(), testbed.maas_api_key());
+///
+/// testbed.clock().advance(std::time::Duration::from_secs(3600)).await;
+/// assert!(testbed.leftovers().is_empty());
+/// testbed.stop().await;
+/// # Ok(())
+/// # }
+/// ```
 pub struct Testbed {
     shared: Shared,
     ca_pem: Option<String>,
@@ -283,7 +318,7 @@ impl std::fmt::Debug for Testbed {
 }
 
 impl Testbed {
-    /// Settings for a new testbed: speed 1, simulated time equal to wall time, any free port.
+    /// Returns a builder with the default settings: speed 1, the current time and any free port.
     #[must_use]
     pub fn builder() -> TestbedBuilder {
         TestbedBuilder {
@@ -325,13 +360,13 @@ impl Testbed {
         self.shared.origin.to_string()
     }
 
-    /// The certificate of the testbed's own authority in PEM, if it serves HTTPS.
+    /// Returns the testbed's CA certificate in PEM format, if the testbed serves HTTPS.
     #[must_use]
     pub fn ca_pem(&self) -> Option<&str> {
         self.ca_pem.as_deref()
     }
 
-    /// Addresses and keys of both servers, as `GET /_testbed/` gives them.
+    /// Returns the URLs and API keys of both servers, in the same format as `GET /_testbed/`.
     #[must_use]
     pub fn describe(&self) -> serde_json::Value {
         self.shared.describe()
@@ -343,19 +378,19 @@ impl Testbed {
         self.shared.clock.clone()
     }
 
-    /// The faults: order, list, cancel.
+    /// Returns a handle for injecting, listing and removing faults.
     #[must_use]
     pub fn faults(&self) -> Faults {
         self.shared.faults.clone()
     }
 
-    /// The requests seen so far.
+    /// Returns the history of received requests.
     #[must_use]
     pub fn history(&self) -> History {
         self.shared.history.clone()
     }
 
-    /// The MAAS region, for tests that change what real hardware would change.
+    /// Returns the simulated MAAS region. Use it to inspect machines and to simulate hardware failures.
     #[must_use]
     pub fn region(&self) -> Region {
         self.shared.region.clone()
@@ -367,18 +402,18 @@ impl Testbed {
         self.shared.palette.clone()
     }
 
-    /// What is not as it was at the start; empty when everything was given back.
+    /// Lists the resources that were created or allocated since the start and have not been cleaned up.
     #[must_use]
     pub fn leftovers(&self) -> Vec<Leftover> {
         self.shared.leftovers()
     }
 
-    /// Puts everything back as it was at the start: clock, region, Palette, faults, history.
+    /// Resets the clock, region, Palette, faults and history to their initial state.
     pub fn reset(&self) {
         self.shared.reset();
     }
 
-    /// Ends when somebody has sent `POST /_testbed/stop`. The servers go on until [`Testbed::stop`].
+    /// Waits for a `POST /_testbed/stop` request. The servers keep running until you call [`Testbed::stop`].
     pub async fn asked_to_stop(&self) {
         self.shared.asked_to_stop.cancelled().await;
     }

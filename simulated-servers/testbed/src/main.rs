@@ -1,4 +1,4 @@
-//! Starts the simulated MAAS region and Palette and prints where they are.
+//! Starts the simulated MAAS and Palette servers and prints their URLs.
 
 use std::path::PathBuf;
 use std::process::ExitCode;

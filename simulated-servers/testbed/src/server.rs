@@ -1,7 +1,8 @@
-//! The listener: one loopback port for the MAAS region (`/MAAS`), Palette (`/v1`, `/kubernetes`) and the control of the testbed (`/_testbed`).
+//! The HTTP listener: one loopback port for MAAS (`/MAAS`), Palette (`/v1`, `/kubernetes`) and the control API
+//! (`/_testbed`).
 //!
-//! A request passes, in this order, the history, the faults, the server's own authentication and its handler. Connections are driven by hyper directly
-//! because a fault may have to close or reset the connection itself.
+//! Each request passes through the history, the faults, authentication and its handler, in that order. Connections use
+//! hyper directly, because a fault may need to close or reset the connection.
 
 use std::pin::Pin;
 use std::sync::Arc;

@@ -1,5 +1,6 @@
-//! What a change of one interface brings about in the others: bonds and bridges take the links and the VLAN of what they are made of, and an MTU
-//! must fit through all of them.
+//! Propagates an interface change to related interfaces.
+//!
+//! Bonds and bridges take over the links and VLAN of their parents, and MTUs must be consistent across them.
 
 use serde_json::Value;
 

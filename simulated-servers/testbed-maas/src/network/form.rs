@@ -1,4 +1,4 @@
-//! What forms say of an interface: its name, its VLAN, its parameters, its parents.
+//! Parses the form fields of an interface: name, VLAN, parameters and parents.
 
 use serde_json::{Map, Value};
 

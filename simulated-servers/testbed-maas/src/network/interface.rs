@@ -1,4 +1,4 @@
-//! `nodes/{system_id}/interfaces/…`: interfaces, and those that are made of others.
+//! `nodes/{system_id}/interfaces/…`: physical interfaces, and interfaces built on others, such as bonds and bridges.
 
 use super::form::{
     card, check_free_name, check_name, check_unused, mac, maybe_bool, parents, read_params,

@@ -1,4 +1,4 @@
-//! How interfaces are linked to subnets, and which link leads out.
+//! Links between interfaces and subnets, and the choice of default gateway.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;

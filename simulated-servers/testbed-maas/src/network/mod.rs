@@ -1,4 +1,4 @@
-//! Interfaces of nodes and their links to subnets: one model, from which everything that a node shows of its network is derived.
+//! The model of node interfaces and their subnet links. All network fields of a node are derived from it.
 
 mod follow;
 mod form;

@@ -1,4 +1,4 @@
-//! What the API shows of a node's interfaces.
+//! Renders a node's interfaces for API responses.
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};

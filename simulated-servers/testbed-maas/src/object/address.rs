@@ -1,4 +1,4 @@
-//! Addresses: those of machines and those that users reserved.
+//! IP addresses that are assigned to machines or reserved by users.
 
 use std::net::IpAddr;
 

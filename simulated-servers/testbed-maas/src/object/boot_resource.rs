@@ -1,4 +1,4 @@
-//! Images: those that were synchronised, and those that users upload, whole or in chunks.
+//! Boot resources: synchronized images, and images that users upload whole or in chunks.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,4 @@
-//! Where images come from, and which of them are selected.
+//! Boot sources and their image selections.
 
 use serde_json::{Map, Value, json};
 

@@ -1,4 +1,4 @@
-//! Commissioning scripts by their old part of the API, which is another way to the same scripts.
+//! The legacy commissioning scripts API, which exposes the same scripts as the current API.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

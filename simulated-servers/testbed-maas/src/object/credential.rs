@@ -1,4 +1,4 @@
-//! What users prove themselves with: tokens for this API, SSH keys for machines, SSL certificates.
+//! User credentials: API tokens, SSH keys and SSL certificates.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Snippets of the DHCP server's configuration: for all, for a subnet or for a node.
+//! DHCP snippets, which apply globally, to a subnet or to a node.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Neighbours that rack controllers saw on their networks.
+//! Discoveries: the neighboring devices that rack controllers observed on their networks.
 
 use std::net::IpAddr;
 

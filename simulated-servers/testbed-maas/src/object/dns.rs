@@ -1,4 +1,4 @@
-//! Names in the DNS: resources with their addresses, and records of other types.
+//! DNS resources with their addresses, and other DNS record types.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;

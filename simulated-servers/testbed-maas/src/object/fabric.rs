@@ -1,4 +1,4 @@
-//! Fabrics: switches that are connected with each other.
+//! Fabrics: groups of interconnected switches.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Fields of plain objects: what a form may say about each, and what is made of it.
+//! Field definitions for generic MAAS objects: how each form field is validated and stored.
 
 use std::net::IpAddr;
 

@@ -1,4 +1,4 @@
-//! Names of fabrics and spaces: who gives none gets one like `fabric-7`, and nobody else may take such a name.
+//! Default names for fabrics and spaces, such as `fabric-7`. Other objects cannot use names of this form.
 
 use serde_json::Value;
 

@@ -1,4 +1,4 @@
-//! Texts of which former versions are kept: those of scripts and of DHCP snippets. Newest first.
+//! Revision history of scripts and DHCP snippets, newest first.
 
 use serde_json::{Value, json};
 

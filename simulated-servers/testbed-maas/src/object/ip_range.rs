@@ -1,4 +1,4 @@
-//! Ranges of addresses that are set aside, and routes between subnets.
+//! Reserved IP ranges, and static routes between subnets.
 
 use std::net::IpAddr;
 

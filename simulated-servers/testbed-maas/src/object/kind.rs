@@ -1,4 +1,4 @@
-//! What a kind of plain object is: where it is found, who may change it, what it consists of, and the few rules that its fields alone do not say.
+//! Describes a type of generic MAAS object: its path, permissions, fields and additional validation rules.
 
 use serde_json::Value;
 

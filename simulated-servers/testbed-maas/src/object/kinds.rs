@@ -1,4 +1,4 @@
-//! All kinds of plain objects with their fields and rules. Those that others refer to come first.
+//! The table of all generic object types. Types that others refer to come first.
 
 pub(crate) use super::address::ADDRESS;
 pub(crate) use super::boot_resource::{BOOT_RESOURCE, SYNC_PROGRESS, UPLOAD};

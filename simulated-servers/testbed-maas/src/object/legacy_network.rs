@@ -1,4 +1,4 @@
-//! Networks, as subnets were called before: they can still be read.
+//! The read-only legacy networks API, which predates subnets.
 
 use ipnet::IpNet;
 use serde_json::{Value, json};

@@ -1,6 +1,7 @@
-//! What a script says about itself: YAML in its comments, between two lines that name the version of this convention.
+//! Parses a script's embedded metadata: YAML in its comments, between two marker lines that give the format version.
 //!
-//! Of YAML this reads what such headers are made of: mappings and lists by indentation, JSON-like values, plain texts.
+//! Only the YAML subset that such headers use is supported: indented mappings and lists, JSON-like values and plain
+//! strings.
 
 use serde_json::{Map, Value, json};
 

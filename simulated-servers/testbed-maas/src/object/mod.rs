@@ -1,4 +1,4 @@
-//! Plain objects by the rules of their kind: listing, reading, creating, changing and deleting them.
+//! Generic list, read, create, update and delete handlers for MAAS objects.
 
 pub(crate) mod address;
 pub(crate) mod boot_resource;

@@ -1,4 +1,4 @@
-//! Zones, pools and networks: where nodes are, and what becomes of them when the place goes.
+//! Zones, resource pools and networks, and what happens to their nodes when they are deleted.
 
 use serde_json::Value;
 

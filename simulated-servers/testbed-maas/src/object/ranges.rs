@@ -1,4 +1,4 @@
-//! Which addresses of a subnet are taken, and for what.
+//! Calculates which addresses in a subnet are in use, and for what purpose.
 
 use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};

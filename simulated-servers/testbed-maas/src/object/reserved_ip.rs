@@ -1,4 +1,4 @@
-//! Addresses that are reserved for a card.
+//! Reserved IPs: static DHCP leases for a MAC address.
 
 use serde_json::Value;
 

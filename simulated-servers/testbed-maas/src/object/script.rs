@@ -1,4 +1,4 @@
-//! Scripts that commission, test and release machines, with their former versions.
+//! Commissioning, testing and release scripts, with their revision history.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

@@ -1,4 +1,4 @@
-//! Where the plain objects are kept, and how a change of one reaches all who show it.
+//! Stores generic MAAS objects, and propagates changes to the objects that embed them.
 
 use std::collections::{HashMap, HashSet};
 

@@ -1,4 +1,4 @@
-//! Tags, and the nodes that carry them.
+//! Tags, and their assignment to nodes.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! VLANs, found by number or by fabric and VID.
+//! VLANs, looked up by ID or by fabric and VID.
 
 use serde_json::Value;
 

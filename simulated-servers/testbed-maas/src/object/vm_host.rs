@@ -1,4 +1,4 @@
-//! VM hosts, which used to be called pods, and clusters of them.
+//! VM hosts (formerly called pods) and VM clusters.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! `nodes/{system_id}/blockdevices/…`: disks, their partitions, and what both are formatted with.
+//! `nodes/{system_id}/blockdevices/…`: block devices, partitions and their file systems.
 
 use serde_json::json;
 

@@ -1,4 +1,4 @@
-//! Bcaches: slow devices behind fast ones, and the cache sets that the fast ones are.
+//! Bcache devices and cache sets.
 
 use super::device_group::{CACHE_MODES, check_group_name, only, usable};
 use super::{Backing, Group, GroupKind, PartOf, Storage, Volume};

@@ -1,4 +1,5 @@
-//! `nodes/{system_id}/raids/`, `volume-groups/`, `bcaches/`, `bcache-cache-sets/` and `vmfs-datastores/`: devices put together.
+//! Composite storage under `nodes/{system_id}/`: `raids/`, `volume-groups/`, `bcaches/`, `bcache-cache-sets/` and
+//! `vmfs-datastores/`.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! File systems on disks and partitions: made, mounted and taken away.
+//! Formats, mounts and removes file systems on disks and partitions.
 
 use super::block_device::{noun, part_of, shown, volume};
 use super::{FileSystem, MOUNTABLE, PartOf, Volume};

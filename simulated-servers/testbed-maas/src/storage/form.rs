@@ -1,4 +1,4 @@
-//! How forms name disks and partitions.
+//! Resolves references to disks and partitions in form fields.
 
 use super::{Formatted, Storage, StorageView, Volume};
 use crate::fields::Fields;

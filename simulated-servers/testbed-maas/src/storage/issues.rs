@@ -1,4 +1,4 @@
-//! What MAAS finds wrong with the disks of a machine that is to be installed: `Node.retrieve_storage_layout_issues`.
+//! Validates a machine's storage before deployment, as MAAS's `Node.retrieve_storage_layout_issues` does.
 
 use super::{Backing, BlockDevice, FileSystem, Firmware, GroupKind, PartOf, Storage, Volume};
 

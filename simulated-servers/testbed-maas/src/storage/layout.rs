@@ -1,4 +1,4 @@
-//! Storage layouts: ready-made ways to use the disks of a machine.
+//! MAAS's predefined storage layouts.
 
 use serde_json::{Map, json};
 

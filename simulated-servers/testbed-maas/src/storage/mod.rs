@@ -1,4 +1,4 @@
-//! Disks, partitions and what is made of them: one model, from which everything that a machine shows of its storage is derived.
+//! The model of disks, partitions and composite devices. All storage fields of a machine are derived from it.
 
 pub(crate) mod block_device;
 pub(crate) mod cache;

@@ -1,4 +1,4 @@
-//! How large partitions and groups of devices are, and how much room is left.
+//! Calculates the size and free space of partitions and composite devices.
 
 use super::{BlockDevice, FileSystem, Firmware, Group, GroupKind, PartOf, Storage, Volume};
 

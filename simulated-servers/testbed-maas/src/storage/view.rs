@@ -1,4 +1,4 @@
-//! What the API shows of a machine's storage.
+//! Renders a machine's storage for API responses.
 
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! MAAS cloud accounts, and what can be looked up with one.
+//! MAAS cloud accounts, and the MAAS lookups that use them.
 
 use serde_json::{Map, Value, json};
 

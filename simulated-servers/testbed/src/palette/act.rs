@@ -1,4 +1,4 @@
-//! Carrying out actions on the region and on the nodes, the engine's under their guards.
+//! Executes actions on machines and nodes. Actions from the engine run only if their guard conditions hold.
 
 use lifecycle_core::{Action, Decision, DeployMode, Erase, Planner, RecordField, Tri, Verb};
 

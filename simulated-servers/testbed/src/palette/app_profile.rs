@@ -1,4 +1,4 @@
-//! Application profiles: services in tiers, for developers who need no cluster of their own. They are only kept.
+//! Application profiles, which describe tiers of services. The simulator stores them but deploys nothing.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Who changed what. The uid of a record stands in the header `AuditUid` of the answer to the change.
+//! The audit log. The response to each change has the UID of its audit record in the `AuditUid` header.
 
 use serde_json::{Value, json};
 

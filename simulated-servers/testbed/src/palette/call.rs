@@ -1,4 +1,4 @@
-//! One request, after it was checked: its path parameters, query and body.
+//! A validated request, with its path parameters, query and body.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Clusters: what a user asked for, what became of it, and how Palette shows it.
+//! Clusters: their desired state, their actual state and their API representation.
 
 use std::collections::BTreeMap;
 

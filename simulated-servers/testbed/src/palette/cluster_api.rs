@@ -1,6 +1,7 @@
-//! How Cluster API's controllers replace the nodes of clusters, as the recordings in `tests/recordings/cluster-api` show it.
+//! Simulates how the Cluster API controllers replace nodes, based on the recordings in `tests/recordings/cluster-api`.
 //!
-//! The loop shares types with the engine, but no rule: previews are made by those, and a wrong one would agree with itself.
+//! This loop shares types with the engine but none of its rules. Otherwise, a wrong rule would make the preview and the
+//! simulation agree.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! What can be asked of clusters: create, read, delete.
+//! Handlers for creating, reading and deleting clusters.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Scan and backup policies. What is done by them, or at once, is a [`Job`](super::job::Job).
+//! Scan and backup policies. Each scheduled or on-demand run is a [`Job`](super::job::Job).
 
 use serde_json::{Map, Value, json};
 

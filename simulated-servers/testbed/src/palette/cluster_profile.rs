@@ -1,4 +1,4 @@
-//! The profiles of a cluster: read, replaced, changed, and brought up to date.
+//! Handlers for reading, replacing, editing and updating a cluster's profiles.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Lists of clusters: the dashboard's searches.
+//! The dashboard's cluster search endpoints.
 
 use serde_json::{Value, json};
 

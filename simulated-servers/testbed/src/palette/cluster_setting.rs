@@ -1,4 +1,4 @@
-//! What can be changed of a running cluster without a node being replaced: how it is looked after, who may do what in it, and where it is.
+//! Cluster settings that can change without replacing nodes: maintenance, access control and location.
 
 use serde_json::{Value, json};
 

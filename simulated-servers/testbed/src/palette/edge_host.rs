@@ -1,4 +1,5 @@
-//! Edge hosts: machines that run Palette's agent and need no MAAS. A client registers them, and a cluster names the hosts of each of its pools.
+//! Edge hosts: machines that run the Palette agent without MAAS. A client registers them, and each cluster pool lists
+//! its hosts.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Events: what happened to a cluster, the newest first.
+//! Cluster events, newest first.
 
 use serde_json::{Value, json};
 

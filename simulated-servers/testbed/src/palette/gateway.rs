@@ -1,4 +1,4 @@
-//! Private cloud gateways, which Palette calls overlords: paired, configured, running on a cluster of their own, and deleted.
+//! Private cloud gateways (`overlords` in the Palette API): pairing, configuration, their own cluster, and deletion.
 
 use lifecycle_core::Tri;
 use serde::{Deserialize, Serialize};
@@ -17,17 +17,17 @@ use super::rules::{GatewayResize, Rules};
 use super::state::{State, text};
 use crate::maas::{MachineSummary, Region};
 
-/// What the gateway is doing. New clusters and deletions wait while it does not run.
+/// The state of the simulated gateway. Cluster creation and deletion wait while the gateway is not running.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum GatewayState {
-    /// It works.
+    /// The gateway is running normally.
     #[default]
     Running,
-    /// It takes a new version.
+    /// The gateway is upgrading to a new version.
     Upgrading,
-    /// It does not answer.
+    /// The gateway is stopped and does not respond.
     Stopped,
 }
 

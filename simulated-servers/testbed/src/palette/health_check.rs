@@ -1,4 +1,4 @@
-//! Health checks of workers: one that is silent for longer than its cluster allows is replaced.
+//! Worker health checks, which replace a node that is unreachable for longer than its cluster allows.
 
 use jiff::SignedDuration;
 use lifecycle_core::Pct;

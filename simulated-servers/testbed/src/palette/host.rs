@@ -1,6 +1,7 @@
-//! Palette as the owner of its machines: it observes them, decides by Cluster API's rules or the engine's, and acts on the region.
+//! Palette's reconcile loop: it observes its machines, plans with the rules of Cluster API or the engine, and acts on
+//! the region.
 //!
-//! Nothing is remembered about a machine that MAAS does not say: whose it is stands in its workload annotations.
+//! All machine state comes from MAAS. Workload annotations record which cluster owns a machine.
 
 use std::collections::BTreeMap;
 

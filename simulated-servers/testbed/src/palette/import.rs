@@ -1,4 +1,4 @@
-//! Clusters that Palette did not make: an agent in them reports once somebody has applied its manifest there.
+//! Imported clusters. Their agent starts reporting after the import manifest is applied.
 
 use serde_json::{Value, json};
 

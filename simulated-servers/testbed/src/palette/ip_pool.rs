@@ -1,4 +1,4 @@
-//! Pools of addresses that a gateway gives to nodes with a static one.
+//! IP pools, from which a gateway assigns static addresses to nodes.
 
 use std::net::Ipv4Addr;
 

@@ -1,4 +1,4 @@
-//! What a cluster is asked to do once: backups, restores, scans, and the collection of logs. Each takes its time on the simulated clock.
+//! One-off cluster jobs that run in simulated time: backups, restores, scans and log collection.
 
 use serde_json::{Value, json};
 

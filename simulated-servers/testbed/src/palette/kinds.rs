@@ -1,4 +1,4 @@
-//! All kinds of stored objects, with the few rules that the specification does not tell.
+//! The table of stored object types, with the rules that the API specification does not cover.
 
 use serde_json::{Value, json};
 

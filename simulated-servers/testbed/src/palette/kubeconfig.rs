@@ -1,4 +1,4 @@
-//! Kubeconfigs: files that let their bearer into a cluster.
+//! Generates the kubeconfigs of simulated clusters.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

@@ -1,4 +1,4 @@
-//! Rate limits: a bucket of requests per prefix of the path, refilled by wall time.
+//! Rate limits: one token bucket per path prefix, refilled in real time.
 
 use std::collections::HashMap;
 use std::time::{Duration, Instant};

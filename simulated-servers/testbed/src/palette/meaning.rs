@@ -1,4 +1,4 @@
-//! What the published schema lets pass and means nothing: a schedule that never comes, a place that is nowhere.
+//! Rejects values that pass the schema but are meaningless, such as a schedule that never fires or an invalid location.
 
 use lifecycle_core::spec::Schedule;
 use serde_json::Value;

@@ -1,15 +1,27 @@
 //! The simulated Palette.
 //!
-//! It serves the operations that clusters on MAAS need, checks every request against Palette's published specification, and works on the machines of the
-//! region beside it: nodes are replaced as Cluster API's controllers do it, on simulated time.
+//! It serves the operations that clusters on MAAS need, and validates every request against Palette's published API
+//! specification. It builds clusters from the machines of the simulated MAAS region. Nodes are replaced in simulated
+//! time, as the Cluster API controllers would replace them.
 //!
-//! It owns every path under `/v1`, and `/kubernetes/{uid}` for the API servers of its clusters; history and faults lie in front of it. `GET` and `PUT /_testbed/palette` show and change what a test may set:
-//! `{"gateway": "running|upgrading|stopped", "gateway_upgrade": true, "planner": "cluster_api|engine", "rate_limits": true, "session_seconds": 60, "rules": {…},
-//! "packs": {"redis": ["19.0.1"]}}`.
+//! It handles every path under `/v1`, and serves each cluster's Kubernetes API under `/kubernetes/{uid}`. Requests pass
+//! through the testbed's history and faults first. `GET` and `PUT /_testbed/palette` read and change the test settings:
 //!
-//! There is one tenant with a project and a user for each role; a gateway with its account and its cluster; one cluster profile in two versions; a registry of
-//! packs and a backup location. Everything else is made by requests. A cluster goes through the states that Palette documents, its machines through those of
-//! MAAS. What no source tells of the real Palette, or where they contradict each other, is a switch in [`Rules`].
+//! ```text
+//! {"gateway": "running|upgrading|stopped", "gateway_upgrade": true, "planner": "cluster_api|engine",
+//!  "rate_limits": true, "session_seconds": 60, "rules": {…}, "packs": {"redis": ["19.0.1"]}}
+//! ```
+//!
+//! The initial state contains:
+//!
+//! - One tenant, with one project and one user for each role.
+//! - One gateway, with its cloud account and its cluster.
+//! - One cluster profile in two versions.
+//! - A pack registry and a backup location.
+//!
+//! Create everything else through the API. Clusters go through Palette's documented states, and their machines go
+//! through MAAS's states. Where Palette's behavior is undocumented or its sources conflict, [`Rules`] selects the
+//! behavior.
 
 mod account;
 mod act;
@@ -116,7 +128,7 @@ pub(crate) struct PaletteContext {
     pub(crate) stop: CancellationToken,
 }
 
-/// The simulated Palette. Clones share it.
+/// The simulated Palette. Clones share the same state.
 #[derive(Clone)]
 pub struct Palette {
     inner: Arc<Inner>,
@@ -325,7 +337,7 @@ impl Palette {
         all.chain(profiles).chain(objects).collect()
     }
 
-    /// Where Palette and the region say different things of a machine; empty if they agree.
+    /// Lists the inconsistencies between Palette's and MAAS's records of each machine. Empty if there are none.
     #[must_use]
     pub fn contradictions(&self) -> Vec<String> {
         let mut state = self.state();
@@ -352,13 +364,13 @@ impl Palette {
         inner.changed.give();
     }
 
-    /// The key that goes into the header `ApiKey`.
+    /// Returns the Palette API key, which is sent in the `ApiKey` header.
     #[must_use]
     pub fn api_key(&self) -> String {
         self.state().tenant.api_key.clone()
     }
 
-    /// The uid that goes into the header `ProjectUid`.
+    /// Returns the project's UID, which is sent in the `ProjectUid` header.
     #[must_use]
     pub fn project_uid(&self) -> String {
         self.state().tenant.project_uid.clone()
@@ -370,7 +382,7 @@ impl Palette {
         tenant::PROJECT
     }
 
-    /// The uid of the private cloud gateway that is there from the start; empty once it was deleted.
+    /// Returns the UID of the built-in private cloud gateway, or an empty string if the gateway was deleted.
     #[must_use]
     pub fn gateway_uid(&self) -> String {
         let state = self.state();
@@ -406,7 +418,7 @@ impl Palette {
         self.state().tenant.location_uid.clone()
     }
 
-    /// What the gateway is doing.
+    /// Returns the state of the gateway.
     #[must_use]
     pub fn gateway_state(&self) -> GatewayState {
         let state = self.state();
@@ -416,7 +428,7 @@ impl Palette {
             .map_or_else(GatewayState::default, |it| it.ordered)
     }
 
-    /// Lets the gateway run, upgrade or stop. While it does not run, new clusters stay Pending and deletions do not proceed.
+    /// Sets the state of the gateway. While it is not running, new clusters stay Pending and deletions do not proceed.
     pub fn set_gateway_state(&self, gateway: GatewayState) {
         if let Some(first) = self.state().gateways.first_mut() {
             (first.ordered, first.ordered_until_ms) = (gateway, None);
@@ -424,19 +436,20 @@ impl Palette {
         self.inner.changed.give();
     }
 
-    /// Publishes a new version of what gateways are made of: each of them shows that an upgrade is there.
+    /// Publishes a new gateway version, so that every gateway reports an available upgrade.
     pub fn offer_gateway_upgrade(&self) {
         self.state().offer_gateway_upgrade();
     }
 
-    /// Applies the manifest of a gateway, as its bootstrap cluster would; whether it is one of Palette's.
+    /// Simulates applying a gateway's manifest to its bootstrap cluster. Returns whether Palette recognizes the
+    /// manifest.
     pub fn apply_manifest(&self, manifest: &str) -> bool {
         let mut state = self.state();
         state.now_ms = state.now_ms.max(self.inner.clock.now_millis());
         state.register(manifest)
     }
 
-    /// Adds a virtual cluster, as somebody makes it inside another one, to the project, and returns its uid. No machine belongs to it.
+    /// Adds a virtual cluster to the project and returns its UID. A virtual cluster has no machines.
     pub fn add_virtual_cluster(&self, name: &str) -> String {
         let mut state = self.state();
         let now_ms = self.inner.clock.now_millis();
@@ -459,19 +472,20 @@ impl Palette {
         uid
     }
 
-    /// How Palette behaves where that is not published.
+    /// Returns the settings that control undocumented Palette behavior.
     #[must_use]
     pub fn rules(&self) -> Rules {
         self.state().rules
     }
 
-    /// Changes how Palette behaves where that is not published.
+    /// Changes the settings that control undocumented Palette behavior.
     pub fn set_rules(&self, rules: Rules) {
         self.state().rules = rules;
     }
 
-    /// Says which packs and charts every synchronised registry has that requests add: their versions by their names. What lies behind the address of
-    /// such a registry is not looked at, so that it has none before.
+    /// Sets the packs and charts that user-added registries contain after a sync, as a map from name to versions.
+    ///
+    /// The simulator never contacts a registry's URL, so such registries are empty until you call this method.
     pub fn set_packs(&self, mut packs: BTreeMap<String, Vec<String>>) {
         for versions in packs.values_mut() {
             versions.sort_by_key(|version| call::numbers(version));
@@ -479,35 +493,38 @@ impl Palette {
         self.state().added_packs = packs;
     }
 
-    /// How long sessions last that begin from now on, on both clocks; `None` means the tenant's setting.
+    /// Sets the lifetime of new login sessions, in both real and simulated time. `None` uses the tenant's setting.
     pub fn set_session_lifetime(&self, lifetime: Option<std::time::Duration>) {
         let lifetime = lifetime.map(|it| i64::try_from(it.as_secs()).unwrap_or(i64::MAX));
         self.state().sessions.lifetime_s = lifetime;
     }
 
-    /// Ends every session that has begun.
+    /// Expires all login sessions.
     pub fn end_sessions(&self) {
         self.state().end_sessions();
     }
 
-    /// Every operation of the published specification that concerns clusters on MAAS, and whether it is simulated.
+    /// Lists the operations in Palette's API specification that apply to clusters on MAAS, and whether each is
+    /// simulated.
     #[must_use]
     pub fn operations() -> Vec<PublishedOperation> {
         route::operations()
     }
 
-    /// Chooses whose rules the work on machines follows: Cluster API's (as Palette does it, the default) or the engine's.
+    /// Selects the rules for replacing and scaling nodes: Cluster API's (the default, as in Palette) or the engine's.
     pub fn set_planner(&self, planner: Planner) {
         self.state().planner = planner;
         self.inner.changed.give();
     }
 
-    /// Switches the documented rate limits on or off (off at the start: with fast simulated time clients poll far more often than they would).
+    /// Enables or disables Palette's documented rate limits.
+    ///
+    /// They are disabled by default, because clients poll much more often when simulated time runs fast.
     pub fn set_rate_limits(&self, on: bool) {
         self.state().limits.is_on = on;
     }
 
-    /// What is wrong with an answer of Palette, checked against its published specification; empty if nothing is. For tests.
+    /// Validates a response against Palette's API specification, and returns the violations. For use in tests.
     #[must_use]
     pub fn check_answer(
         method: &str,
@@ -518,13 +535,14 @@ impl Palette {
         spec::Spec::published().check_answer(method, path, status, body)
     }
 
-    /// Palette's published specification, as far as it concerns clusters on MAAS.
+    /// Returns the parts of Palette's API specification that apply to clusters on MAAS.
     #[must_use]
     pub fn specification() -> Value {
         spec::document().unwrap_or_default()
     }
 
-    /// What is wrong with a value, checked against a definition of the published specification, such as `v1MaasClusterEntity`; empty if nothing is.
+    /// Validates a value against a schema in Palette's API specification, such as `v1MaasClusterEntity`, and returns
+    /// the violations.
     #[must_use]
     pub fn check_value(definition: &str, value: &Value) -> Vec<String> {
         spec::Spec::published().check_value(definition, value)
@@ -532,25 +550,25 @@ impl Palette {
 }
 
 impl Testbed {
-    /// The key that goes into Palette's header `ApiKey`.
+    /// Returns the Palette API key, which is sent in the `ApiKey` header.
     #[must_use]
     pub fn palette_api_key(&self) -> String {
         self.palette().api_key()
     }
 
-    /// Everybody who can log in to Palette: one user for each role.
+    /// Returns the simulated Palette users, one per role.
     #[must_use]
     pub fn palette_users(&self) -> Vec<PaletteUser> {
         user::describe(&self.palette().state())
     }
 
-    /// The uid of Palette's one project, `Default`.
+    /// Returns the UID of the simulated Palette project, `Default`.
     #[must_use]
     pub fn palette_project_uid(&self) -> String {
         self.palette().project_uid()
     }
 
-    /// The uid of Palette's one private cloud gateway.
+    /// Returns the UID of the simulated private cloud gateway.
     #[must_use]
     pub fn palette_gateway_uid(&self) -> String {
         self.palette().gateway_uid()

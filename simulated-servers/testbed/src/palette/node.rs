@@ -1,4 +1,4 @@
-//! Kubernetes nodes: how a deployed machine joins its cluster, what etcd makes of it, how it is drained. Time is the only thing that acts here.
+//! Simulates Kubernetes nodes over time: joining the cluster, etcd membership and draining.
 
 use lifecycle_core::{Drain, DrainBy, DrainState, EtcdMember, EtcdView, Tri, Version};
 

@@ -1,4 +1,4 @@
-//! What nodes are made from: the packs of the operating system and of Kubernetes. If that changes, nodes are replaced.
+//! Node revisions, derived from the OS and Kubernetes packs. A new revision replaces the nodes.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -28,7 +28,7 @@ type Written = (bool, String, String);
 const MOST_KNOWN: usize = 100;
 
 thread_local! {
-    /// Each look at a pool or a gateway asks for the same few.
+    /// A cache, because every poll of a pool or gateway needs the same few revisions.
     static KNOWN: RefCell<BTreeMap<Written, NodeRevision>> = RefCell::default();
 }
 

@@ -1,4 +1,6 @@
-//! What Palette only stores and gives back. The published specification says what requests and answers look like; a [`Kind`] says where its objects are found.
+//! Generic handlers for objects that Palette only stores and returns.
+//!
+//! The API specification defines the requests and responses, and a [`Kind`] defines the paths.
 
 use serde_json::{Map, Value, json};
 

@@ -1,4 +1,4 @@
-//! Packs: what the layers of a profile are made of, and the catalogue of those that can be had.
+//! Packs, which form the layers of a cluster profile, and the catalog of available packs.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! What is asked of cluster profiles.
+//! Handlers for the cluster profile endpoints.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Single packs of a profile and their manifests. Every change goes into the profile's draft.
+//! Handlers for the individual packs and manifests of a profile. Every change goes into the profile's draft.
 
 use serde_json::{Value, json};
 

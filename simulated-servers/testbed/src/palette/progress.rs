@@ -1,4 +1,4 @@
-//! What a cluster shows of its progress: conditions, one per step of provisioning.
+//! Cluster conditions, which report one provisioning step each.
 
 use lifecycle_core::{ConditionCode, Decision};
 

@@ -1,4 +1,4 @@
-//! How Palette asks MAAS: with the account's key, as a gateway would, only that no socket lies between.
+//! Palette's MAAS client. It uses the cloud account's API key, as a gateway would, but calls the region in process.
 
 use bytes::Bytes;
 use http::{Request, header};

@@ -1,4 +1,4 @@
-//! Registries of packs: checked, synchronised, and named by other resources.
+//! Pack registries: validation, synchronization and references from other resources.
 
 use serde_json::{Value, json};
 

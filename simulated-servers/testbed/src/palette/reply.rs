@@ -1,4 +1,4 @@
-//! What Palette answers: bodies of success and the two shapes of an error.
+//! Builds Palette's success responses and its two error formats.
 
 use bytes::Bytes;
 use http::{HeaderValue, Response, StatusCode, header};

@@ -1,4 +1,4 @@
-//! What every request passes before its handler: the specification's paths, rate limits, the caller and what he may do, the scope, and the specification's schemas.
+//! Checks that run before every handler: path, rate limit, authentication, permissions, scope and schema.
 
 use std::time::Instant;
 

@@ -1,4 +1,4 @@
-//! Which handler serves which operation. What is not here is served by the store of objects, or refused by name.
+//! Maps operations to handlers. Other operations go to the generic object store, or fail with an error that names them.
 
 use super::call::Call;
 use super::reply::{Answer, Refusal};
@@ -724,11 +724,11 @@ pub(crate) fn serve(state: &mut State, region: &Region, call: &Call) -> Answer {
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 #[non_exhaustive]
 pub struct PublishedOperation {
-    /// `GET`, `POST`, …
+    /// The HTTP method, such as `GET` or `POST`.
     pub method: &'static str,
     /// The path with its parameters in braces.
     pub path: String,
-    /// Whether the testbed simulates it; if not, it refuses it by name.
+    /// Whether the testbed simulates the operation. If not, a request fails with an error that names the operation.
     pub is_simulated: bool,
 }
 

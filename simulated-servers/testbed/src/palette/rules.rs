@@ -1,47 +1,49 @@
-//! Where no source tells how Palette behaves, or sources contradict each other: what holds here, as a switch.
+//! Settings for Palette behavior that is undocumented, or on which the sources conflict.
 
 use serde::{Deserialize, Serialize};
 
-/// How Palette behaves where that is not published. The defaults are what the sources make likely.
+/// Settings for undocumented Palette behavior. The defaults are the behavior that the available sources suggest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Rules {
-    /// A gateway behind which clusters live cannot be deleted.
+    /// Reject the deletion of a gateway that clusters still use.
     pub guards_gateways: bool,
-    /// Which calls change the number of a gateway's nodes.
+    /// Selects which API calls can change a gateway's node count.
     pub gateway_resize: GatewayResize,
-    /// A gateway of three nodes can go back to one.
+    /// Allow scaling a gateway down from three nodes to one.
     pub gateways_shrink: bool,
-    /// Somebody applies a gateway's manifest as soon as it has been read. Otherwise [`Palette::apply_manifest`](super::Palette::apply_manifest) does.
+    /// Treat a gateway's manifest as applied as soon as it is downloaded.
+    ///
+    /// If false, call [`Palette::apply_manifest`](super::Palette::apply_manifest).
     pub applies_manifests: bool,
-    /// The status that refuses to force delete a cluster before its time.
+    /// The HTTP status to return when a force delete is requested too early.
     pub early_force_delete: u16,
-    /// The status that refuses a project's resource to a request without a project.
+    /// The HTTP status to return when a request for a project's resource has no project scope.
     pub scope: u16,
-    /// The disks of released machines are erased first, as a whole.
+    /// Fully erase a machine's disks when it is released.
     pub erases_disks: bool,
-    /// A cluster takes another name.
+    /// Allow renaming a cluster.
     pub renames_clusters: bool,
-    /// The key of a cloud account is read back in clear.
+    /// Return a cloud account's API key in plain text when the account is read.
     pub shows_keys: bool,
-    /// A list without elements is written as `null`.
+    /// Return `null` instead of an empty list.
     pub null_lists: bool,
-    /// Fields that the specification does not know are dropped instead of refused.
+    /// Ignore request fields that are not in the API specification, instead of rejecting them.
     pub drops_unknown_fields: bool,
 }
 
-/// Which calls change the number of a gateway's nodes.
+/// Selects which API calls can change a gateway's node count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum GatewayResize {
-    /// Either of the others.
+    /// Both the cloud config and the node pool can resize the gateway.
     #[default]
     Any,
-    /// The gateway's own cloud configuration.
+    /// Only an update of the gateway's cloud config resizes the gateway.
     CloudConfig,
-    /// The node pool of the gateway's cluster.
+    /// Only an update of the gateway cluster's node pool resizes the gateway.
     NodePool,
 }
 

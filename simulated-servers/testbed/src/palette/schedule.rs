@@ -1,4 +1,4 @@
-//! What a cluster does by schedule: backups and scans, at the instants of a cron expression in UTC.
+//! Runs scheduled backups and scans, using cron expressions in UTC.
 
 use jiff::{Timestamp, ToSpan, civil::DateTime, tz::TimeZone};
 use serde_json::Value;
@@ -41,7 +41,9 @@ fn holds(field: &str, (most, names): (i8, &str), value: i8) -> bool {
     })
 }
 
-/// The first instant after another one that a cron expression in UTC names; `None` if it names none. Clusters do their scheduled work then.
+/// Returns the first time after `after` that matches a cron expression in UTC, or `None` if there is no such time.
+///
+/// Simulated clusters use it to schedule backups and scans.
 #[must_use]
 pub fn next_run(expression: &str, after: Timestamp) -> Option<Timestamp> {
     let fields: Vec<&str> = expression.split_whitespace().collect();

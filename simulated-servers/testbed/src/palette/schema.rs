@@ -1,7 +1,8 @@
-//! Holds a value against a schema of Palette's document, the twelve keywords of JSON Schema that it uses, and gives an answer the form of its schema.
+//! Validates values against the schemas in Palette's API specification, and shapes responses to match them.
 //!
-//! The document leaves objects open. Here one with described fields is closed, so that a misspelt field is an error and not silently dropped.
-//! `null` stands for nothing, as it does for a server that is written in Go, and an array that must be there may be `null`: Go writes empty ones so.
+//! It supports the twelve JSON Schema keywords that the specification uses. Unlike the specification, it rejects
+//! unknown fields in objects that have declared fields, so that typos are caught. As in a Go server, `null` means
+//! absent, and a required array can be `null` when it is empty.
 
 use serde_json::{Map, Value};
 

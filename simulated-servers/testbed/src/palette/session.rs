@@ -1,6 +1,7 @@
-//! Who asks: API keys, and sessions that end.
+//! Authentication with API keys and expiring sessions.
 //!
-//! A session is over when its time has passed on both clocks: a client may go by either, and the simulated one may run a thousand times faster.
+//! A session expires only when its lifetime has passed in both real and simulated time. A client may use either clock,
+//! and the simulated clock can run a thousand times faster.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;

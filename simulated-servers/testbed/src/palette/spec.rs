@@ -1,6 +1,7 @@
-//! The published specification: which operations there are, what their requests must look like, and what their answers look like.
+//! Palette's published API specification: its operations and their request and response schemas.
 //!
-//! Palette's document leaves bodies optional. Here one that is described must be sent, except where the vendor's clients send none.
+//! The specification makes request bodies optional. The simulator requires them, except where Spectro Cloud's own
+//! clients send none.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;

@@ -1,4 +1,4 @@
-//! What Palette knows. Every request and every step of the simulated clock works on this under one lock.
+//! The state of the simulated Palette. One lock protects it for all requests and clock steps.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! The one tenant: its administrator, its first project, its API key, and the uids that everything gets.
+//! The simulated tenant, with its admin, first project and API key, and the generation of UIDs.
 
 use serde_json::{Value, json};
 

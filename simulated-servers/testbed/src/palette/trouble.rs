@@ -1,4 +1,4 @@
-//! What goes wrong with a cluster or a gateway, by order.
+//! Failures that can be injected into a cluster or a gateway.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,24 +6,24 @@ use super::cluster::Cluster;
 use super::gateway::GatewayState;
 use super::state::State;
 
-/// Something that goes wrong with the cluster, or the gateway, that a request is about.
+/// A Palette failure to inject into the cluster or gateway that a request targets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Trouble {
-    /// Its deletion does not proceed; only a force delete ends it.
+    /// The cluster's deletion hangs until it is force-deleted.
     StuckDeletion,
-    /// Machines that are deployed for it fail.
+    /// The cluster's machines fail to deploy.
     FailedDeployments,
-    /// Its agent tells Palette nothing any more.
+    /// The cluster's agent stops reporting to Palette.
     SilentAgent,
-    /// One of its packs does not become ready.
+    /// One of the cluster's packs does not become ready.
     FailedPack,
-    /// MAAS does not accept the key of its cloud account.
+    /// MAAS rejects the API key of the cluster's cloud account.
     ExpiredCredentials,
-    /// Its gateway is out of reach.
+    /// The gateway is unreachable.
     GatewayDown,
-    /// Its gateway restarts.
+    /// The gateway is restarting.
     GatewayRestarting,
 }
 

@@ -1,4 +1,4 @@
-//! Users, their roles, and what these let them do.
+//! Users, roles and permissions.
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -214,13 +214,13 @@ pub(crate) fn furnish(state: &mut State) {
     }
 }
 
-/// Somebody who can log in to the simulated Palette.
+/// A user account in the simulated Palette.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct PaletteUser {
     /// `Tenant Admin`, `Project Admin`, `Project Editor` or `Project Viewer`.
     pub role: String,
-    /// The address to log in with.
+    /// The email address to log in with.
     pub email: String,
     /// The password.
     pub password: String,

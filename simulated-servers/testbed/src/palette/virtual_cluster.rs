@@ -1,4 +1,4 @@
-//! Clusters that run inside others, and applications in them. They take no machines.
+//! Virtual clusters and their applications. They use no machines.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Virtual machines in clusters. What KubeVirt would run there is only kept.
+//! KubeVirt virtual machines. The simulator stores them but does not run them.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,5 @@
-//! Clusters whose servers are VM hosts, and nodes that are virtual machines on such hosts, as the MAAS provider of Cluster API has them.
+//! Clusters whose machines are VM hosts, and nodes that are VMs on those hosts, as in the Cluster API provider for
+//! MAAS.
 
 use lifecycle_core::spec::VIRTUAL_DISK_GB;
 

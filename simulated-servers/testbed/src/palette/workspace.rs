@@ -1,4 +1,4 @@
-//! The parts of a workspace that have paths and uids of their own: role bindings and backups.
+//! Workspace subresources that have their own paths and UIDs: role bindings and backups.
 
 use serde_json::{Value, json};
 

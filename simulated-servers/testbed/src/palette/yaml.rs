@@ -1,4 +1,4 @@
-//! Files that users upload.
+//! Reads files that users upload.
 
 use saphyr::{LoadableYamlNode, Scalar, Yaml};
 use serde_json::{Map, Value};

@@ -1,6 +1,7 @@
-//! The Kubernetes API of a simulated cluster, under `/kubernetes/{uid}`: its nodes, the pods that every cluster has, and evictions.
+//! The Kubernetes API of a simulated cluster, under `/kubernetes/{uid}`: nodes, system pods and evictions.
 //!
-//! The answers have the shape that Kubernetes' API reference gives them, as far as `kubectl` and the driver need it. Nothing else can be run there.
+//! Responses follow the Kubernetes API reference as far as `kubectl` and the driver need. You cannot run other
+//! workloads.
 
 mod node;
 mod pod;

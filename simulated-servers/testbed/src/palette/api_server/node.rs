@@ -1,4 +1,4 @@
-//! Objects of the kind `Node`: what a kubelet tells of its machine, and what users have changed.
+//! `Node` objects: the status that the kubelet reports, and the changes that users make.
 
 use serde_json::{Map, Value, json};
 

@@ -1,4 +1,5 @@
-//! The pods that `kubeadm` and a network plugin give every cluster. They go where nodes take them, and somebody replaces them when they end.
+//! The system pods that `kubeadm` and a CNI plugin create. They are scheduled on eligible nodes and recreated when they
+//! terminate.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Lists, failures, and what `kubectl` asks first.
+//! Kubernetes list responses, error responses and the discovery endpoints that `kubectl` uses.
 
 use bytes::Bytes;
 use http::{HeaderValue, Response, StatusCode, header};
