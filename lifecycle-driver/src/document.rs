@@ -1,8 +1,11 @@
-//! Reading what a user wrote: YAML text into a document of the engine, with the place of every value.
+//! Parses YAML into the engine's document types, and records the line and column of every value.
 //!
 //! ```
+//! # mod palette_maas { pub use {lifecycle_driver as driver}; }
+//! use palette_maas::driver::document;
+//!
 //! let text = "name: demo\nsize: three\n";
-//! let error = lifecycle_driver::document::read_cluster(text).unwrap_err().in_file("cluster.yaml");
+//! let error = document::read_cluster(text).unwrap_err().in_file("cluster.yaml");
 //! assert!(error.to_string().contains("cluster.yaml:2:1 /size: E_UNKNOWN_FIELD: unknown field `size`"));
 //! ```
 

@@ -1,22 +1,26 @@
-//! Carries lifecycle plans out: observes through the MAAS and Palette clients, asks the engine, acts, watches, reports.
+//! Applies documents to MAAS and Palette: reads the current state, gets a plan from the engine, runs it and reports
+//! progress.
 //!
 //! ```no_run
+//! # mod palette_maas { pub use {lifecycle_driver as driver, maas_client as maas, palette_client as palette}; }
 //! # async fn example() -> Result<(), Box<dyn std::error::Error>> {
-//! use lifecycle_driver::{ApplyOptions, ClusterFile, Driver};
+//! use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+//! use palette_maas::{maas, palette};
 //!
-//! let driver = Driver::new(maas_client::Client::from_env()?, palette_client::Client::from_env()?);
+//! let driver = Driver::new(maas::Client::from_env()?, palette::Client::from_env()?);
 //! let cluster = ClusterFile::read("cluster.yaml")?;
 //! println!("{}", driver.preview(&cluster).await?);
-//! let mut work = driver.apply(&cluster, &ApplyOptions::new());
-//! while let Some(event) = work.next().await {
+//! let mut operation = driver.apply(&cluster, &ApplyOptions::new());
+//! while let Some(event) = operation.next().await {
 //!     println!("{event}");
 //! }
-//! println!("{}", work.await?);
+//! println!("{}", operation.await?);
 //! # Ok(())
 //! # }
 //! ```
 //!
-//! [`pools::PoolDriver`] does the same for machines without Palette, [`ClusterApiDriver`] for clusters through Cluster API.
+//! Use [`pools::PoolDriver`] for machine pools without Palette, and [`ClusterApiDriver`] for clusters that Cluster API
+//! manages.
 
 mod agreement;
 #[cfg(feature = "cluster-api-and-pools")]

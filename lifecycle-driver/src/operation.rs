@@ -19,11 +19,41 @@ use crate::{Created, Event, EventKind, Problem, Resource, WatchOptions};
 
 type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 
-/// An operation under way: read its events with [`Operation::next`] or as a [`Stream`], then take its result with [`Operation::finish`]; or `.await` it when
-/// the events do not matter.
+/// A long-running driver operation, such as an apply or a delete.
 ///
-/// It works only while it is polled, so that what an event announces can still be prevented. Dropping it stops it at once: what it leaves then is
-/// what [`Operation::left`] said.
+/// Read its progress events with [`Operation::next`] or as a [`Stream`], then get its result with
+/// [`Operation::finish`]. If you do not need the events, `.await` it.
+///
+/// The operation only makes progress while it is polled, so you can still prevent a step that an event announces.
+/// Dropping it stops it immediately. [`Operation::left`] lists the resources that would be left behind.
+///
+/// ```
+/// # mod palette_maas { pub use {lifecycle_driver as driver, sdk_transport::Error}; }
+/// use palette_maas::Error;
+/// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+///
+/// async fn apply_with_progress(driver: Driver) -> Result<(), Error> {
+///     let cluster = ClusterFile::read("cluster.yaml")?;
+///     let mut operation = driver.apply(&cluster, &ApplyOptions::new());
+///     while let Some(event) = operation.next().await {
+///         println!("{event}");
+///     }
+///     println!("{}", operation.finish().await?);
+///     Ok(())
+/// }
+/// # #[tokio::main]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// #     std::env::set_current_dir("../examples")?;
+/// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
+/// #     let (now, timer) = (bed.clock(), bed.clock());
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| timer.sleep(duration));
+/// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
+/// #     let palette = palette_client::Client::builder(bed.palette_url()).api_key(bed.palette_api_key());
+/// #     let palette = palette.project("Default").clock(clock.clone()).build()?;
+/// #     let maas = maas.clock(clock).build()?;
+/// #     Ok(apply_with_progress(Driver::new(maas, palette).account_api_key(bed.maas_api_key())).await?)
+/// # }
+/// ```
 #[must_use = "an operation does nothing unless it is polled"]
 pub struct Operation<T> {
     work: Option<Work<T>>,

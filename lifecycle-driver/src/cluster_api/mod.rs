@@ -69,9 +69,24 @@ impl<P: AsRef<Path>> From<P> for ManagementCluster {
     }
 }
 
-/// Carries clusters out through Cluster API and its provider for MAAS, as [`Driver`] does through Palette.
+/// Checks, creates, updates and deletes clusters through Cluster API and its MAAS provider, without Palette.
 ///
-/// Cheap to clone. It keeps nothing between calls: what it knows it reads from the management cluster and from MAAS.
+/// Create it with [`Driver::cluster_api`]. It accepts the same cluster documents as [`Driver`]. It is cheap to clone
+/// and stateless: each call reads the current state from the management cluster and from MAAS.
+///
+/// ```no_run
+/// # mod palette_maas { pub use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
+/// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+/// use palette_maas::{Error, maas};
+///
+/// async fn create_cluster(maas: maas::Client) -> Result<(), Error> {
+///     let driver = Driver::cluster_api("management.kubeconfig", maas)?;
+///     let cluster = ClusterFile::read("cluster.yaml")?;
+///     println!("{}", driver.preview(&cluster).await?);
+///     println!("{}", driver.apply(&cluster, &ApplyOptions::new()).await?);
+///     Ok(())
+/// }
+/// ```
 #[derive(Clone, Debug)]
 pub struct ClusterApiDriver {
     pub(crate) maas: maas_client::Client,
@@ -84,21 +99,13 @@ pub struct ClusterApiDriver {
 }
 
 impl Driver {
-    /// A driver for clusters without Palette: a management cluster with Cluster API carries them out on machines of this region.
+    /// Creates a driver that manages clusters through a Cluster API management cluster, without Palette.
     ///
-    /// ```no_run
-    /// # async fn example(maas: maas_client::Client) -> Result<(), sdk_transport::Error> {
-    /// use lifecycle_driver::{ApplyOptions, ClusterFile, Driver};
-    ///
-    /// let driver = Driver::cluster_api("management.kubeconfig", maas)?;
-    /// let cluster = ClusterFile::read("cluster.yaml")?;
-    /// println!("{}", driver.preview(&cluster).await?);
-    /// println!("{}", driver.apply(&cluster, &ApplyOptions::new()).await?);
-    /// # Ok(()) }
-    /// ```
+    /// The clusters use the machines of the given MAAS region. See [`ClusterApiDriver`] for an example.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput): what is wrong with the kubeconfig. Nothing is sent yet.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the kubeconfig is missing or invalid. This function
+    /// sends no requests.
     pub fn cluster_api(
         management: impl Into<ManagementCluster>,
         maas: maas_client::Client,

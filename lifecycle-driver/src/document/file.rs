@@ -10,11 +10,12 @@ use sdk_transport::Error;
 use super::{read_checked_cluster, read_file};
 use crate::{Problem, Written};
 
-/// A cluster document that was read from a file. What is wrong with it later still has its line, also after a change:
+/// A cluster document that was read from a file. Errors refer to the lines of the file, even after you edit the fields.
 ///
 /// ```no_run
+/// # mod palette_maas { pub use {lifecycle_driver as driver}; }
 /// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
-/// use lifecycle_driver::{ApplyOptions, ClusterFile};
+/// use palette_maas::driver::{ApplyOptions, ClusterFile};
 ///
 /// let mut cluster = ClusterFile::read("cluster.yaml")?;
 /// cluster.workers[0].size += 1;

@@ -6,19 +6,25 @@ use super::Driver;
 use crate::{Preflight, Written};
 
 impl Driver {
-    /// Whether [`Driver::apply`] could carry this document out: what a new cluster needs, and of one that exists whether it could become as described. Changes
-    /// nothing, and says everything that it found at once.
+    /// Checks every prerequisite of [`Driver::apply`] and reports all findings together. Changes nothing.
+    ///
+    /// For a new cluster, it checks what the creation needs. For an existing cluster, it checks whether the update is
+    /// possible.
     ///
     /// ```no_run
+    /// # mod palette_maas { pub use {lifecycle_driver as driver}; }
     /// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
-    /// let cluster = lifecycle_driver::ClusterFile::read("cluster.yaml")?;
-    /// let found = driver.check(&cluster).await;
-    /// println!("{found}");
-    /// found.into_result()?;
+    /// use palette_maas::driver::ClusterFile;
+    ///
+    /// let cluster = ClusterFile::read("cluster.yaml")?;
+    /// let report = driver.check(&cluster).await;
+    /// println!("{report}");
+    /// report.into_result()?;
     /// # Ok(()) }
     /// ```
     ///
-    /// It never fails: what cannot be read is a finding. [`Driver::preflight`] is for a cluster that must not exist yet.
+    /// This method never fails: a read error is reported as a finding. Use [`Driver::preflight`] if the cluster must
+    /// not exist yet.
     pub async fn check<'a>(&self, document: impl Into<Written<'a>>) -> Preflight {
         self.check_of(document.into()).await
     }

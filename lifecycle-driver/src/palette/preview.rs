@@ -47,20 +47,25 @@ impl Driver {
         Box::pin(steps::named(plan, &self.maas))
     }
 
-    /// What [`Driver::apply`] would do with this document: whether it can be done, which nodes it replaces, whether that needs an approval,
-    /// and the plan. Changes nothing.
+    /// Returns the plan for [`Driver::apply`], without changing anything.
+    ///
+    /// The result shows whether the change is feasible, which nodes it replaces, and whether that needs approval.
     ///
     /// ```no_run
+    /// # mod palette_maas { pub use {lifecycle_driver as driver}; }
     /// # async fn example(driver: lifecycle_driver::Driver, document: lifecycle_core::spec::ClusterDocument) -> Result<(), sdk_transport::Error> {
+    /// use palette_maas::driver::ApplyOptions;
+    ///
     /// let preview = driver.preview(&document).await?;
     /// if preview.feasible && preview.replaces.is_empty() {
-    ///     driver.apply(&document, &Default::default()).await?;
+    ///     driver.apply(&document, &ApplyOptions::new()).await?;
     /// }
     /// # Ok(()) }
     /// ```
     ///
     /// # Errors
-    /// Those of the two clients. What stands in the way is in [`ClusterPreview::blockers`].
+    /// Any error from the MAAS or Palette client. Problems that would prevent the change are not errors; they are in
+    /// [`ClusterPreview::blockers`].
     pub async fn preview<'a>(
         &self,
         document: impl Into<Written<'a>>,

@@ -9,9 +9,37 @@ use super::ownership::Identity;
 use crate::agreement::Bounds;
 use crate::{NodeSeen, WatchOptions};
 
-/// Carries pools of machines out on one MAAS region.
+/// Manages machine pools in one MAAS region, without Palette.
 ///
-/// Cheap to clone. It keeps nothing between calls: what it knows it reads from MAAS.
+/// A machine pool is a group of machines that are deployed with the same configuration. Describe the pools in a
+/// document and read it with [`PoolsFile`](crate::PoolsFile). Then call [`preview`](Self::preview) to see the plan, and
+/// [`apply`](Self::apply) to allocate, deploy, replace and release machines.
+///
+/// The driver is cheap to clone and stateless: each call reads the current state from MAAS.
+///
+/// ```
+/// # mod palette_maas { pub use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
+/// use palette_maas::driver::{PoolDriver, PoolsFile};
+/// use palette_maas::{Error, maas};
+///
+/// async fn deploy_pools(maas: maas::Client) -> Result<(), Error> {
+///     let driver = PoolDriver::new(maas);
+///     let pools = PoolsFile::read("pools.yaml")?;
+///     println!("{}", driver.preview(&pools).await?);
+///     println!("{}", driver.apply(&pools).await?);
+///     Ok(())
+/// }
+/// # #[tokio::main]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// #     std::env::set_current_dir("../examples")?;
+/// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
+/// #     let (now, timer) = (bed.clock(), bed.clock());
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| timer.sleep(duration));
+/// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
+/// #     let maas = maas.clock(clock).build()?;
+/// #     Ok(deploy_pools(maas).await?)
+/// # }
+/// ```
 #[derive(Clone, Debug)]
 pub struct PoolDriver {
     pub(crate) maas: Client,

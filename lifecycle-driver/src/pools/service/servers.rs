@@ -21,11 +21,13 @@ use crate::pools::questions::{Answers, Question};
 use crate::pools::seen::Seen;
 use crate::{Agreement, Operation, WatchOptions};
 
-/// Servers that are serviced in turns, restarted or tested with scripts of MAAS: those of machine pools, or the workers of a running cluster.
+/// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
+/// running cluster.
 ///
 /// ```no_run
+/// # mod palette_maas { pub use {lifecycle_driver as driver}; }
 /// # async fn example(driver: lifecycle_driver::ClusterApiDriver) -> Result<(), sdk_transport::Error> {
-/// use lifecycle_driver::pools::ServiceOptions;
+/// use palette_maas::driver::pools::ServiceOptions;
 ///
 /// let workers = driver.workers("edge");
 /// println!("{}", workers.service(&ServiceOptions::new().tests(["memtester"])).await?);
