@@ -1,4 +1,4 @@
-//! A call that is to be made.
+//! Futures for API calls.
 
 use std::{
     fmt,
@@ -10,12 +10,13 @@ use std::{
 
 use crate::Error;
 
-/// A call of a server: `.await` it, or hand it to `tokio::spawn`, `join_all` or `select!`. It owns what it needs.
+/// A future for one API call. It owns its data, so you can `.await` it or pass it to `tokio::spawn`, `join_all` or
+/// `select!`.
 #[must_use = "nothing is sent until it is awaited"]
 pub struct Call<T>(Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>);
 
 impl<T> Call<T> {
-    /// A call that does this.
+    /// Wraps a future as a call.
     #[inline]
     pub fn new(call: impl Future<Output = Result<T, Error>> + Send + 'static) -> Self {
         Self(Box::pin(call))
@@ -36,7 +37,9 @@ impl<T> fmt::Debug for Call<T> {
     }
 }
 
-/// What belongs to an object: `.await` it for the list, or make the calls of its collection `C`, such as `.get("eth0")`.
+/// The child objects of a resource, such as a machine's interfaces.
+///
+/// `.await` it to list them, or call a method of the collection `C`, such as `.get("eth0")`.
 #[must_use = "nothing is sent until it is awaited"]
 #[derive(Debug)]
 pub struct Parts<T, C> {
@@ -45,7 +48,7 @@ pub struct Parts<T, C> {
 }
 
 impl<T, C> Parts<T, C> {
-    /// The call that lists them, and the collection with all calls.
+    /// Combines the call that lists the child objects with their collection.
     #[inline]
     pub fn new(list: Call<T>, calls: C) -> Self {
         Self { list, calls }

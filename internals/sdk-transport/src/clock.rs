@@ -1,4 +1,4 @@
-//! Time as a value: waiters take `now` and `sleep` from a [`Clock`].
+//! An injectable [`Clock`], which provides the current time and sleeping for polling and retries.
 
 use std::{
     fmt,
@@ -16,10 +16,10 @@ type SleepFn = dyn Fn(Duration) -> Sleep + Send + Sync;
 type PassedFn = dyn Fn() -> Duration + Send + Sync;
 type PutRightFn = dyn Fn(Timestamp) -> Timestamp + Send + Sync;
 
-/// Where waiters get the time from and how they sleep. Cheap to clone.
+/// The source of time for polling and waiting. Cheap to clone.
 ///
-/// [`Clock::system`] is the wall clock. A simulation passes its own with [`Clock::new`]; [`Clock::manual`] never sleeps
-/// for real and is meant for tests.
+/// [`Clock::system`] uses real time. A simulation supplies its own time with [`Clock::new`]. [`Clock::manual`] never
+/// really sleeps and is meant for tests.
 #[derive(Clone)]
 pub struct Clock {
     now: Arc<NowFn>,
@@ -30,7 +30,7 @@ pub struct Clock {
 }
 
 impl Clock {
-    /// The wall clock and the runtime's timer.
+    /// Returns a clock that uses the system time and the async runtime's timer.
     pub fn system() -> Self {
         // Somebody may set the host's clock while a call waits; a test may pause the timer.
         let began = tokio::time::Instant::now();
@@ -40,7 +40,8 @@ impl Clock {
         }
     }
 
-    /// A clock made of two functions. `sleep` returns a future that ends once the given time has passed on this clock.
+    /// Creates a clock from two functions. `sleep` returns a future that completes when the given time has passed on
+    /// this clock.
     pub fn new<N, S, F>(now: N, sleep: S) -> Self
     where
         N: Fn() -> Timestamp + Send + Sync + 'static,
@@ -66,7 +67,7 @@ impl Clock {
         }
     }
 
-    /// A clock that starts at `start` and jumps ahead by every sleep instead of waiting.
+    /// Creates a test clock that starts at `start`. Each sleep advances the clock instantly instead of waiting.
     pub fn manual(start: Timestamp) -> Self {
         let time = Arc::new(Mutex::new(start));
         let ahead = Arc::clone(&time);
@@ -80,29 +81,32 @@ impl Clock {
         )
     }
 
-    /// The time now.
+    /// Returns the current time.
     pub fn now(&self) -> Timestamp {
         self.put_right(self.uncorrected())
     }
 
-    /// This moment as the host's clock shows it. Keep it where time is measured while a correction may still be learned, and read it with
-    /// [`Clock::put_right`].
+    /// Returns the host's current time, without the correction for clock skew against the server.
+    ///
+    /// Store this value if the skew may still change while you measure. Convert it later with [`Clock::put_right`].
     pub fn uncorrected(&self) -> Timestamp {
         (self.now)()
     }
 
-    /// A moment of the host's clock by all that is known now of how wrong that is.
+    /// Corrects a timestamp from the host's clock by the latest known clock skew.
     pub fn put_right(&self, moment: Timestamp) -> Timestamp {
         let put_right = self.put_right.as_ref();
         put_right.map_or(moment, |put_right| put_right(moment))
     }
 
-    /// Ends once `duration` has passed on this clock.
+    /// Sleeps until `duration` has passed on this clock.
     pub async fn sleep(&self, duration: Duration) {
         (self.sleep)(duration).await;
     }
 
-    /// The time that has passed on this clock since some moment: two of these tell how long something took, whoever sets the host's clock meanwhile.
+    /// Returns a monotonic time since an arbitrary starting point.
+    ///
+    /// Subtract two readings to measure a duration that is unaffected by changes to the host's clock.
     pub fn passed(&self) -> Duration {
         match &self.passed {
             Some(passed) => passed(),
@@ -129,7 +133,7 @@ impl fmt::Debug for Clock {
     }
 }
 
-/// A time span as people write it: `300 ms`, `1.5 s`, `2 min`, `1 h 30 min`.
+/// Formats a duration for display: `300 ms`, `1.5 s`, `2 min`, `1 h 30 min`.
 pub fn in_words(span: Duration) -> String {
     let seconds = span.as_secs();
     if seconds == 0 {

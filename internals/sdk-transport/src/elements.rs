@@ -1,4 +1,4 @@
-//! Splitting a JSON array into its elements while it arrives.
+//! Splits a streamed JSON array into its elements.
 
 use memchr::memchr2;
 
@@ -15,10 +15,11 @@ static MARKS: [bool; 256] = {
     marks
 };
 
-/// Cuts the elements out of a top-level JSON array that arrives in pieces.
+/// Splits a top-level JSON array into elements as its chunks arrive.
 ///
-/// It only looks for the elements' borders; each element is decoded on its own, so that a list never lies in memory
-/// as a whole and one unreadable element spoils only itself. Indentation is left out, which can be more than half of a list.
+/// It only finds the element boundaries, and each element is decoded separately. The whole response is therefore never
+/// in memory, and one invalid element does not affect the others. Indentation, which can be more than half of a
+/// response, is removed.
 #[derive(Debug)]
 pub struct ElementSplitter {
     element: Vec<u8>,
@@ -43,7 +44,7 @@ enum State {
 }
 
 impl ElementSplitter {
-    /// A splitter that refuses elements longer than `max_element` bytes.
+    /// Creates a splitter that rejects elements larger than `max_element` bytes.
     pub fn new(max_element: usize) -> Self {
         Self {
             element: Vec::new(),
@@ -53,10 +54,11 @@ impl ElementSplitter {
         }
     }
 
-    /// Takes the next piece and returns the elements that are now complete.
+    /// Consumes the next chunk and returns the elements that are now complete.
     ///
     /// # Errors
-    /// [`Decode`](crate::ErrorKind::Decode) if this is no array, [`TooLarge`](crate::ErrorKind::TooLarge) for an oversized element.
+    /// [`Decode`](crate::ErrorKind::Decode) if the input is not an array, or [`TooLarge`](crate::ErrorKind::TooLarge)
+    /// if an element is too large.
     pub fn push(&mut self, piece: &[u8]) -> Result<Vec<Vec<u8>>, Error> {
         let mut elements = Vec::new();
         // From here on the piece belongs to the element and is not yet copied.

@@ -1,6 +1,6 @@
-//! The variables of the environment: those that a call brings along, or else those of the process.
+//! Reads environment variables from a per-call override, or else from the process.
 //!
-//! Node's worker threads and test runners have an environment of their own, which the process does not know.
+//! Node's worker threads and test runners have their own `process.env`, which differs from the process environment.
 
 use std::{collections::BTreeMap, ffi::OsString, path::PathBuf, sync::Arc};
 
@@ -8,12 +8,13 @@ tokio::task_local! {
     static OF_CALL: Environment;
 }
 
-/// The environment that a call brings along.
+/// Environment variables that override the process environment for one call.
 #[derive(Clone, Default)]
 pub struct Environment(Option<Arc<BTreeMap<String, String>>>);
 
 impl Environment {
-    /// These variables. If the process has the same, it is asked for each one when it is needed.
+    /// Creates an override with these variables. If they equal the process environment, the process environment is used
+    /// directly.
     pub fn new(variables: BTreeMap<String, String>) -> Self {
         let lossy = |text: OsString| text.to_string_lossy().into_owned();
         let of_process = std::env::vars_os().map(|(name, value)| (lossy(name), lossy(value)));
@@ -21,23 +22,25 @@ impl Environment {
         Self((!is_same).then(|| Arc::new(variables)))
     }
 
-    /// Carries a call out in this environment.
+    /// Runs a future with these environment variables.
     pub async fn during<F: Future>(self, call: F) -> F::Output {
         OF_CALL.scope(self, call).await
     }
 
-    /// The same for a call that waits for nothing.
+    /// Runs a synchronous function with these environment variables.
     pub fn within<T>(self, call: impl FnOnce() -> T) -> T {
         OF_CALL.sync_scope(self, call)
     }
 }
 
-/// All variables, if the call has brought others along than the process has: programs that it starts do not inherit them by themselves.
+/// Returns the current call's variables if they differ from the process environment.
+///
+/// Pass them to child processes explicitly, because child processes do not inherit them.
 pub fn of_call() -> Option<Arc<BTreeMap<String, String>>> {
     OF_CALL.try_with(|it| it.0.clone()).ok().flatten()
 }
 
-/// A variable.
+/// Returns the value of an environment variable.
 pub fn variable(name: &str) -> Option<OsString> {
     match of_call() {
         Some(variables) => {
@@ -52,19 +55,19 @@ pub fn variable(name: &str) -> Option<OsString> {
     }
 }
 
-/// A variable whose value is text.
+/// Returns the value of an environment variable if it is valid UTF-8.
 pub fn text(name: &str) -> Option<String> {
     variable(name)?.into_string().ok()
 }
 
-/// Whether the process has the same values, so that a library which asks the process finds them, too.
+/// Returns whether these variables have the same values in the process environment, which other libraries read.
 pub fn is_of_process(names: &[&str]) -> bool {
     names
         .iter()
         .all(|name| variable(name) == std::env::var_os(name))
 }
 
-/// The user's home folder.
+/// Returns the user's home directory.
 pub fn home() -> Option<PathBuf> {
     let name = if cfg!(windows) { "USERPROFILE" } else { "HOME" };
     let named = variable(name).filter(|path| !path.is_empty());

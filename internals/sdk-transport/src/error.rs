@@ -1,4 +1,4 @@
-//! One opaque error with stable codes, the same in Rust, Python and Node.
+//! The SDK's error type, with stable codes that are the same in Rust, Python and Node.
 
 use std::{borrow::Cow, collections::BTreeMap, error::Error as StdError, fmt, time::Duration};
 
@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::text::{OneLine, into_one_line};
 
-/// The longest stored body of an answer, in bytes.
+/// Maximum size of the response body stored in an error, in bytes.
 pub const MAX_STORED_BODY: usize = 64 * 1024;
 
 /// Maximum size of an error response. A larger body is dropped, and the error reports only the status.
@@ -14,7 +14,7 @@ pub(crate) const MAX_ERROR_BODY: usize = 1 << 20;
 
 macro_rules! kinds {
     ($($(#[$doc:meta])* $name:ident = $code:literal, $meaning:literal;)*) => {
-        /// What went wrong, coarsely. Each kind has one stable [code](ErrorKind::code).
+        /// The category of an error. Each kind has a stable [code](ErrorKind::code).
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
         #[non_exhaustive]
         pub enum ErrorKind {
@@ -22,15 +22,15 @@ macro_rules! kinds {
         }
 
         impl ErrorKind {
-            /// Every kind, in the order of the published table.
+            /// All error kinds, in the order of the error code reference.
             pub const ALL: &'static [Self] = &[$(Self::$name),*];
 
-            /// The stable name, e.g. `NOT_FOUND`.
+            /// Returns the stable error code, such as `NOT_FOUND`.
             pub const fn code(self) -> &'static str {
                 match self { $(Self::$name => $code,)* }
             }
 
-            /// One sentence for the published table of codes.
+            /// Returns a one-sentence description for the error code reference.
             pub const fn meaning(self) -> &'static str {
                 match self { $(Self::$name => $meaning,)* }
             }
@@ -74,21 +74,30 @@ impl fmt::Display for ErrorKind {
     }
 }
 
-/// An error of a client, of the driver, or a refusal of the engine that the driver passes on.
+/// The error type of the MAAS client, the Palette client and the drivers.
+///
+/// Match on [`kind`](Self::kind), or compare the stable [`code`](Self::code). If the lifecycle engine rejects a
+/// request, the kind is [`ErrorKind::Refused`] and the code gives the reason, such as `E_CAPACITY`.
+/// [`hint`](Self::hint) suggests a fix, and [`is_retryable`](Self::is_retryable) tells you whether a retry may succeed.
+/// All secrets known to the client are redacted.
 ///
 /// ```
-/// # use sdk_transport::{Error, ErrorKind};
-/// fn report(error: &Error) {
+/// # mod palette_maas { pub use sdk_transport::{Error, ErrorKind}; }
+/// use palette_maas::{Error, ErrorKind};
+///
+/// fn describe(error: &Error) -> String {
 ///     match error.kind() {
-///         ErrorKind::NoMatchingMachine => println!("none is free: {}", error.message()),
-///         ErrorKind::OutcomeUnknown => println!("look whether it was done before you repeat it"),
-///         _ if error.is_retryable() => println!("the same call may succeed later"),
-///         _ => println!("{error}"),
+///         ErrorKind::NoMatchingMachine => format!("no machine is available: {}", error.message()),
+///         ErrorKind::OutcomeUnknown => "check the current state before you retry".to_owned(),
+///         _ if error.is_retryable() => "try again later".to_owned(),
+///         _ => error.to_string(),
 ///     }
 /// }
-/// ```
 ///
-/// Everything it stores is free of the secrets that the client knows.
+/// let error = Error::new(ErrorKind::Unavailable, "MAAS is restarting").with_retryable(true);
+/// assert_eq!(error.code(), "UNAVAILABLE");
+/// assert_eq!(describe(&error), "try again later");
+/// ```
 pub struct Error(Box<Inner>);
 
 struct Inner {
@@ -110,7 +119,7 @@ struct Inner {
 }
 
 impl Error {
-    /// An error of this kind. The message is one sentence without a final stop.
+    /// Creates an error. The message should be one sentence without a final period.
     ///
     /// Line breaks and control characters are escaped, because messages quote names and server responses.
     pub fn new(kind: ErrorKind, message: impl Into<String>) -> Self {
@@ -149,7 +158,7 @@ impl Error {
         Self::new(ErrorKind::Decode, message)
     }
 
-    /// A refusal of the lifecycle rules, with its own code.
+    /// Creates an [`ErrorKind::Refused`] error with the code of the lifecycle rule that rejected the request.
     pub fn refused(code: impl Into<Cow<'static, str>>, message: impl Into<String>) -> Self {
         let mut error = Self::new(ErrorKind::Refused, message);
         error.0.code = Some(code.into());
@@ -164,14 +173,14 @@ impl Error {
         self
     }
 
-    /// Says what to do.
+    /// Sets a suggestion for fixing the problem.
     #[must_use]
     pub fn with_hint(mut self, hint: impl Into<String>) -> Self {
         self.0.hint = Some(into_one_line(hint.into()));
         self
     }
 
-    /// Names the operation, e.g. `machine.deploy`. An operation that is already named is kept.
+    /// Sets the operation name, such as `machine.deploy`, unless it is already set.
     #[must_use]
     pub fn with_operation(mut self, operation: impl Into<String>) -> Self {
         self.0
@@ -180,35 +189,35 @@ impl Error {
         self
     }
 
-    /// The code that the server gave.
+    /// Sets the error code that the server returned.
     #[must_use]
     pub fn with_server_code(mut self, code: Option<String>) -> Self {
         self.0.server_code = code;
         self
     }
 
-    /// The server's reference for this answer (an audit id, an error's `ref`).
+    /// Sets the server's reference ID for the response, such as an audit ID or the `ref` field of an error.
     #[must_use]
     pub fn with_reference(mut self, reference: Option<String>) -> Self {
         self.0.reference = reference;
         self
     }
 
-    /// The HTTP status.
+    /// Sets the HTTP status code.
     #[must_use]
     pub fn with_status(mut self, status: u16) -> Self {
         self.0.status = Some(status);
         self
     }
 
-    /// How many attempts were made.
+    /// Sets the number of attempts made.
     #[must_use]
     pub fn with_attempts(mut self, attempts: u32) -> Self {
         self.0.attempts = attempts;
         self
     }
 
-    /// The body of the answer, already redacted; cut at [`MAX_STORED_BODY`].
+    /// Sets the response body, which must already be redacted. It is truncated to [`MAX_STORED_BODY`] bytes.
     #[must_use]
     pub fn with_body(mut self, mut body: String) -> Self {
         if body.len() > MAX_STORED_BODY {
@@ -222,107 +231,108 @@ impl Error {
         self
     }
 
-    /// Which input fields were refused, and why.
+    /// Sets the validation messages for the rejected input fields, keyed by field name.
     #[must_use]
     pub fn with_fields(mut self, fields: BTreeMap<String, Vec<String>>) -> Self {
         self.0.fields = fields;
         self
     }
 
-    /// Structured facts, e.g. a refusal's arguments.
+    /// Sets structured data about the error, such as the values that caused a refusal.
     #[must_use]
     pub fn with_details(mut self, details: Value) -> Self {
         self.0.details = Some(details);
         self
     }
 
-    /// When trying again makes sense.
+    /// Sets how long to wait before retrying.
     #[must_use]
     pub fn with_retry_after(mut self, after: Option<Duration>) -> Self {
         self.0.retry_after = after;
         self
     }
 
-    /// Whether the same call may succeed later without any change.
+    /// Sets whether retrying the same call later may succeed.
     #[must_use]
     pub fn with_retryable(mut self, retryable: bool) -> Self {
         self.0.retryable = retryable;
         self
     }
 
-    /// The error below.
+    /// Sets the underlying error.
     #[must_use]
     pub fn with_source(mut self, source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         self.0.source = Some(source.into());
         self
     }
 
-    /// The kind.
+    /// Returns the category of the error.
     pub fn kind(&self) -> ErrorKind {
         self.0.kind
     }
 
-    /// The stable code: the kind's, or the refusal's own `E_…`.
+    /// Returns the stable error code, such as `NOT_FOUND`. A [`Refused`](ErrorKind::Refused) error has a specific code,
+    /// such as `E_CAPACITY`.
     pub fn code(&self) -> &str {
         self.0.code.as_deref().unwrap_or_else(|| self.0.kind.code())
     }
 
-    /// What was wrong, without code and operation.
+    /// Returns the description of the problem, without the code or the operation name.
     pub fn message(&self) -> &str {
         &self.0.message
     }
 
-    /// What to do about it.
+    /// Returns a suggestion for fixing the problem.
     pub fn hint(&self) -> Option<&str> {
         self.0.hint.as_deref()
     }
 
-    /// The operation, e.g. `machine.deploy`.
+    /// Returns the name of the operation that failed, such as `machine.deploy`.
     pub fn operation(&self) -> Option<&str> {
         self.0.operation.as_deref()
     }
 
-    /// The code in the server's answer, e.g. Palette's `ResourceNotFound`.
+    /// Returns the error code in the server's response, such as Palette's `ResourceNotFound`.
     pub fn server_code(&self) -> Option<&str> {
         self.0.server_code.as_deref()
     }
 
-    /// The server's reference for this answer, to quote to its operators.
+    /// Returns the server's reference ID for the response. Include it when you contact the server's operators.
     pub fn reference(&self) -> Option<&str> {
         self.0.reference.as_deref()
     }
 
-    /// The HTTP status, if there was an answer.
+    /// Returns the HTTP status code, if the server responded.
     pub fn status(&self) -> Option<u16> {
         self.0.status
     }
 
-    /// How many attempts were made; 0 if nothing was sent.
+    /// Returns the number of attempts made, or 0 if no request was sent.
     pub fn attempts(&self) -> u32 {
         self.0.attempts
     }
 
-    /// The body of the answer after redaction, at most [`MAX_STORED_BODY`] bytes.
+    /// Returns the response body with secrets redacted, limited to [`MAX_STORED_BODY`] bytes.
     pub fn body(&self) -> Option<&str> {
         self.0.body.as_deref()
     }
 
-    /// Which input fields the server refused, and why.
+    /// Returns the validation messages for the input fields that the server rejected, keyed by field name.
     pub fn fields(&self) -> &BTreeMap<String, Vec<String>> {
         &self.0.fields
     }
 
-    /// Structured facts, e.g. a refusal's arguments.
+    /// Returns structured data about the error, such as the values that caused a refusal.
     pub fn details(&self) -> Option<&Value> {
         self.0.details.as_ref()
     }
 
-    /// When trying again makes sense.
+    /// Returns how long to wait before retrying, if that is known.
     pub fn retry_after(&self) -> Option<Duration> {
         self.0.retry_after
     }
 
-    /// Whether the same call may succeed later without any change. False for [`ErrorKind::OutcomeUnknown`].
+    /// Returns whether retrying the same call later may succeed. Always false for [`ErrorKind::OutcomeUnknown`].
     pub fn is_retryable(&self) -> bool {
         self.0.retryable
     }

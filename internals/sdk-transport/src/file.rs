@@ -26,7 +26,7 @@ pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
 /// Reads a file of at most `limit` bytes. The file may be a pipe or a device.
 ///
 /// # Errors
-/// Those of the file system, and [`too_large`] for a larger file.
+/// Any file system error, or [`too_large`] if the file exceeds the limit.
 pub fn read_at_most(path: impl AsRef<Path>, limit: usize) -> io::Result<Vec<u8>> {
     let file = File::open(path)?;
     if file.metadata()?.len() > limit as u64 {
@@ -38,7 +38,7 @@ pub fn read_at_most(path: impl AsRef<Path>, limit: usize) -> io::Result<Vec<u8>>
 /// Reads a stream of at most `limit` bytes to its end.
 ///
 /// # Errors
-/// Those of the stream, and [`too_large`] for a longer stream.
+/// Any error from the stream, or [`too_large`] if the stream exceeds the limit.
 pub fn read_stream(stream: impl Read, limit: usize) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let mut stream = stream.take(limit as u64);

@@ -1,4 +1,4 @@
-//! One sending loop for every client.
+//! The HTTP client that the MAAS and Palette clients share.
 
 mod change_log;
 mod failed;
@@ -32,7 +32,7 @@ use options::{CALL_TIMEOUT, LIST_SILENCE};
 use sending::{Elements, Heard, Listener, Whole};
 use server_time::ServerTime;
 
-/// Sends the calls of one client. Clones share connections, limits and what is known of secrets.
+/// Sends API requests with retries, limits and redaction. Clones share connections, limits and the known secrets.
 #[derive(Clone)]
 pub struct HttpClient {
     shared: Arc<Shared>,
@@ -55,10 +55,10 @@ struct Shared {
 }
 
 impl HttpClient {
-    /// A client that talks to the origin of `base` only.
+    /// Creates a client that sends requests only to the origin of `base`.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) or [`Tls`](crate::ErrorKind::Tls) if the options cannot work.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) or [`Tls`](crate::ErrorKind::Tls) if the options are invalid.
     pub fn new(
         service: Arc<dyn Service>,
         base: &Url,
@@ -109,7 +109,7 @@ impl HttpClient {
         })
     }
 
-    /// The same client with another [`timeout`](ClientOptions::timeout).
+    /// Returns a copy of the client with a different [`timeout`](ClientOptions::timeout).
     #[must_use]
     pub fn with_timeout(&self, timeout: Duration) -> Self {
         Self {
@@ -118,7 +118,8 @@ impl HttpClient {
         }
     }
 
-    /// The same client, which also tells the head of each answer to `log`, beside those that it tells already.
+    /// Returns a copy of the client that records the status and headers of each response in `log`, in addition to any
+    /// existing logs.
     #[must_use]
     pub fn with_response_log(&self, log: ResponseLog) -> Self {
         let mut client = self.clone();
@@ -126,7 +127,7 @@ impl HttpClient {
         client
     }
 
-    /// The same client, which also notes in `log` what it changes, beside those that it has already.
+    /// Returns a copy of the client that records its mutating requests in `log`, in addition to any existing logs.
     #[must_use]
     pub fn with_change_log(&self, log: ChangeLog) -> Self {
         let mut client = self.clone();
@@ -139,12 +140,14 @@ impl HttpClient {
         &self.shared.options.limits
     }
 
-    /// The clock of waiters.
+    /// Returns the clock used for polling and waiting.
     pub fn clock(&self) -> &Clock {
         &self.shared.options.clock
     }
 
-    /// The clock of waiters, put right by the time that the server's answers tell: for notes that programs on several hosts compare.
+    /// Returns the polling clock, corrected to the server's time from its responses.
+    ///
+    /// Use it for timestamps that processes on different hosts compare, such as those in annotations.
     #[must_use]
     pub fn server_clock(&self) -> Clock {
         let shared = Arc::clone(&self.shared);
@@ -152,18 +155,19 @@ impl HttpClient {
             .corrected(move |moment| shared.server_time.of(moment))
     }
 
-    /// The clock of signatures and retries.
+    /// Returns the clock used for request signatures and retries.
     pub fn wall_clock(&self) -> &Clock {
         &self.shared.options.wall_clock
     }
 
-    /// Adds a secret to those that are cut out of everything stored or printed.
+    /// Registers a secret to redact from everything that the client stores or prints.
     pub fn learn_secret(&self, secret: &Secret) {
         self.redactor.learn(secret.expose());
     }
 
-    /// The same client, which also cuts this secret out. Other handles do not learn it: for a secret of one call,
-    /// however large.
+    /// Returns a copy of the client that also redacts this secret. Other copies are unaffected.
+    ///
+    /// Use it for a potentially large secret that belongs to one call.
     #[must_use]
     pub fn knowing(&self, secret: &str) -> Self {
         Self {
@@ -172,22 +176,23 @@ impl HttpClient {
         }
     }
 
-    /// A waiter on this client's clock that cuts secrets out of what it tells.
+    /// Creates a waiter that uses this client's clock and redacts secrets from its progress reports.
     pub fn waiter<'a>(&'a self, options: &'a WaitOptions, subject: String) -> Waiter<'a> {
         Waiter::new(self.clock(), options, subject).redactor(self.redactor.clone())
     }
 
-    /// What cuts secrets out.
+    /// Returns the redactor that holds this client's secrets.
     pub fn redactor(&self) -> &Redactor {
         &self.redactor
     }
 
-    /// Sends a call and reads the whole answer.
+    /// Sends a request and reads the entire response.
     ///
-    /// A DELETE that finds nothing after an attempt whose outcome was unknown has done its work: it answers 204.
+    /// If a DELETE is retried after an unknown outcome and finds nothing, the earlier attempt succeeded, so this
+    /// returns status 204.
     ///
     /// # Errors
-    /// Any kind but those of waiters and rules.
+    /// Any error kind, except the kinds that only waiters and lifecycle rules produce.
     pub async fn execute(&self, call: &Call) -> Result<Response<Bytes>, Error> {
         let mut whole = Whole::new(self.limits().clone());
         let patience = self.patience(call);
@@ -195,20 +200,21 @@ impl HttpClient {
         Ok(head.map(|()| whole.body.freeze()))
     }
 
-    /// Sends a call and decodes its JSON answer.
+    /// Sends a request and decodes its JSON response.
     ///
     /// # Errors
-    /// As [`HttpClient::execute`], and [`Decode`](crate::ErrorKind::Decode) with the JSON path.
+    /// The same errors as [`HttpClient::execute`], and [`Decode`](crate::ErrorKind::Decode) with the JSON path.
     pub async fn json<T: DeserializeOwned>(&self, call: &Call) -> Result<T, Error> {
         let response = self.execute(call).await?;
         lenient::decode(response.body())
             .map_err(|error| self.about(call, &error, response.status()))
     }
 
-    /// Sends a call whose answer is a JSON array and decodes its elements while they arrive.
+    /// Sends a request whose response is a JSON array, and decodes the elements as they arrive.
     ///
     /// # Errors
-    /// As [`HttpClient::execute`]. An unreadable element is an entry of [`List::unreadable`].
+    /// The same errors as [`HttpClient::execute`]. An element that cannot be decoded is reported in
+    /// [`List::unreadable`].
     pub async fn elements<T: DeserializeOwned + Send>(
         &self,
         call: &Call,
@@ -219,13 +225,14 @@ impl HttpClient {
         .await
     }
 
-    /// Like [`HttpClient::elements`], with `read` making something of each element: it is given the index and the JSON text.
+    /// Like [`HttpClient::elements`], but decodes each element with `read`, which receives the index and the JSON text.
     ///
-    /// If an answer breaks off and is asked for again, `read` sees its elements again; the list has each once.
+    /// If the response is cut off and the request is retried, `read` sees the same elements again. The list contains
+    /// each element once.
     ///
     /// # Errors
-    /// As [`HttpClient::execute`]. An error of `read` is an entry of [`List::unreadable`], except that
-    /// [`TooLarge`](crate::ErrorKind::TooLarge) fails the call.
+    /// The same errors as [`HttpClient::execute`]. An error from `read` is reported in [`List::unreadable`], except
+    /// that [`TooLarge`](crate::ErrorKind::TooLarge) fails the call.
     pub async fn elements_with<T: Send>(
         &self,
         call: &Call,
@@ -295,7 +302,8 @@ impl HttpClient {
             .or(self.shared.options.timeout)
     }
 
-    /// Completes the error of a successful answer that cannot be read: operation, which URL to check, redaction.
+    /// Adds the operation name and a hint about the URL to the decoding error of a successful response, and redacts
+    /// secrets.
     pub fn unreadable(&self, operation: &str, error: &Error) -> Error {
         let clean = |text: &str| self.redactor.clean(text).into_owned();
         let completed =

@@ -1,6 +1,6 @@
-//! Reading what a user of a binding gave, with errors that name the place and what was meant.
+//! Parses user input from the language bindings. Errors give the path of the invalid value and suggest corrections.
 //!
-//! An option's value is never quoted: any option may hold a secret, if only by mistake.
+//! Errors never include an option's value, because any option could contain a secret by mistake.
 
 use serde::de::DeserializeOwned;
 
@@ -8,19 +8,19 @@ use json_reading::place;
 
 use crate::{Error, text::without_value};
 
-/// What errors may show of a value.
+/// Whether error messages can include the invalid value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quoting {
-    /// Nothing: it may be a secret.
+    /// Never include the value, because it may be a secret.
     Never,
-    /// The value: there is no place for a secret in it, as in the engine's documents.
+    /// Include the value. Use this for input that cannot contain secrets, such as the engine's documents.
     Plain,
 }
 
-/// Reads JSON text. `root` names the value in errors.
+/// Parses JSON text. `root` is the name of the value in error messages.
 ///
 /// # Errors
-/// [`InvalidInput`](crate::ErrorKind::InvalidInput), as [`refused`] makes it.
+/// [`InvalidInput`](crate::ErrorKind::InvalidInput), built by [`refused`].
 pub fn from_json<T: DeserializeOwned>(
     root: &str,
     text: &str,
@@ -32,9 +32,9 @@ pub fn from_json<T: DeserializeOwned>(
     })
 }
 
-/// The refusal of a value that serde could not read: at `path` below `root`, for the reason `message`.
+/// Builds the error for a value at `path` under `root` that serde rejected with `message`.
 ///
-/// A name that serde does not know is compared with those that it does and with `also_known`.
+/// For an unknown field, the error suggests a similar name from serde's known fields and from `also_known`.
 pub fn refused(
     root: &str,
     path: &str,
@@ -86,12 +86,12 @@ pub fn refused(
     }
 }
 
-/// The refusal of an option that does not exist.
+/// Builds the error for an unknown option, and suggests a similar name from `known`.
 pub fn unknown(name: &str, known: &[&str]) -> Error {
     unknown_among(name, known, &[])
 }
 
-/// The same where a known name has another one elsewhere: `others` has pairs of that and the known name.
+/// Like [`unknown`], but also recognizes aliases. `others` holds pairs of an alias and the known name.
 pub fn unknown_among(name: &str, known: &[&str], others: &[(&str, &str)]) -> Error {
     let shown = without_value(name);
     let hint = match (meant(name, known, others), known) {

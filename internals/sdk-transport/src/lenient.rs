@@ -1,6 +1,6 @@
-//! Reading what servers really send: `null` for empty, `3221094400.0` for an integer.
+//! Lenient deserializers for real server responses, which use `null` for empty values and `3221094400.0` for integers.
 //!
-//! The functions are named in `#[serde(default, deserialize_with = "…")]`.
+//! Use them with `#[serde(default, deserialize_with = "…")]`.
 
 use std::fmt;
 
@@ -13,10 +13,10 @@ use serde::{
 
 use crate::{Error, web_page};
 
-/// `null` reads as the default value: an empty list, map or string.
+/// Deserializes `null` as the default value, such as an empty list, map or string.
 ///
 /// # Errors
-/// Those of the value's own type.
+/// Any error from deserializing `T`.
 pub fn null_default<'de, D, T>(deserializer: D) -> Result<T, D::Error>
 where
     D: Deserializer<'de>,
@@ -25,10 +25,10 @@ where
     Ok(Option::deserialize(deserializer)?.unwrap_or_default())
 }
 
-/// An integer that may come as a float without fraction or as a string of digits; `null` and `""` read as 0.
+/// Deserializes an integer, also from a float without a fraction or from a string of digits. `null` and `""` become 0.
 ///
 /// # Errors
-/// Anything else, and what does not fit the type.
+/// Fails for any other input, or if the value is out of range for the type.
 pub fn integer<'de, D, T>(deserializer: D) -> Result<T, D::Error>
 where
     D: Deserializer<'de>,
@@ -120,10 +120,10 @@ pub(crate) fn unreadable_body(body: &[u8], error: serde_json::Error) -> Error {
     unreadable(&place::of(body, &error).to_string(), error)
 }
 
-/// Decodes element `index` of a list that stands at `path` in the answer.
+/// Decodes element `index` of the list at `path` in the response.
 ///
 /// # Errors
-/// [`Decode`](crate::ErrorKind::Decode), with the element's own path.
+/// [`Decode`](crate::ErrorKind::Decode), with the element's path.
 pub fn decode_element<T: DeserializeOwned>(
     path: &str,
     index: usize,
@@ -154,10 +154,10 @@ fn unreadable(place: &str, error: serde_json::Error) -> Error {
     Error::decode(format!("the answer cannot be read at {place}: {reason}")).with_source(error)
 }
 
-/// A number that may come as text; `None` for `null` and `""`.
+/// Deserializes a number, also from a string. Returns `None` for `null` and `""`.
 ///
 /// # Errors
-/// Anything else.
+/// Fails for any other input.
 pub fn optional_number<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<f64>, D::Error> {
@@ -205,7 +205,7 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
     deserializer.deserialize_any(Number)
 }
 
-/// A moment: RFC 3339 with or without a zone, or as in a mail's head (`Sun, 22 Nov. 2026 09:34:35`). Without a zone it is UTC.
+/// Parses a timestamp in RFC 3339 or email header format (`Sun, 22 Nov. 2026 09:34:35`). The default time zone is UTC.
 pub fn time(text: &str) -> Option<Timestamp> {
     static MAIL: DateTimeParser = DateTimeParser::new();
     text.parse()

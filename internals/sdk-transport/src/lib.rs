@@ -1,22 +1,23 @@
-//! What every HTTP client of palette-maas shares.
+//! The HTTP infrastructure that the palette-maas clients share.
 //!
-//! The crate knows nothing of MAAS or Palette. It gives a client
+//! This crate is independent of MAAS and Palette. It provides:
 //!
-//! * [`HttpClient`]: one sending loop with retries, limits, timeouts, tracing and redaction;
-//! * [`Error`] and [`ErrorKind`]: one opaque error with stable codes, the same in every language;
-//! * [`RetryPolicy`]: retrying as a pure value;
-//! * [`Waiter`] and [`Clock`]: polling for a state with injected time;
-//! * [`Pager`], [`List`] and [`ElementSplitter`]: lists that page by themselves, lose nothing and decode while they arrive;
-//! * [`environment`]: the variables of the environment, also where a program has some of its own;
-//! * [`Secret`] and [`Redactor`]: secrets that are never printed;
-//! * [`input`]: what users gave, read with errors that name the place and never quote a value;
-//! * [`Transport`]: the seam behind which a test puts recorded answers;
-//! * [`definition`]: what a client can do, written once and known as values.
+//! - [`HttpClient`]: sends requests with retries, limits, timeouts, tracing and redaction.
+//! - [`Error`] and [`ErrorKind`]: the error type, with stable codes that are the same in every language.
+//! - [`RetryPolicy`]: decides when to retry, without any I/O.
+//! - [`Waiter`] and [`Clock`]: poll for a state, using an injectable clock.
+//! - [`Pager`], [`List`] and [`ElementSplitter`]: paginated and streamed lists that report undecodable elements.
+//! - [`environment`]: environment variables, with per-call overrides.
+//! - [`Secret`] and [`Redactor`]: keep secrets out of all output.
+//! - [`input`]: parses user input, with errors that give the path but never the value.
+//! - [`Transport`]: the network interface, which tests can replace with recorded responses.
+//! - [`definition`]: metadata that describes a client's calls and models.
 //!
-//! A client crate implements [`Service`] (how to sign one attempt, how to read one failure) and builds its calls as
-//! plain [`http::Request`] values, so that everything but the sending is a pure function.
+//! A client crate implements [`Service`], which signs requests and parses error responses. It builds its calls as plain
+//! [`http::Request`] values, so that everything except sending is a pure function.
 //!
-//! Without the feature `client` there are only the values that programs meet everywhere, such as errors and secrets, and few dependencies.
+//! Without the `client` feature, the crate has few dependencies and provides only common types, such as errors and
+//! secrets.
 
 #![cfg_attr(
     not(feature = "client"),

@@ -1,13 +1,12 @@
-//! A list that keeps what it could read and says what it could not.
+//! A list result that also reports the elements that could not be decoded.
 
 use std::ops::Deref;
 
 use crate::Error;
 
-/// The elements of an answer, plus one error for each element that could not be read.
+/// The elements of a list response, plus one error for each element that could not be decoded.
 ///
-/// It dereferences to a slice of the readable elements. [`List::complete`] turns an unreadable element into an error
-/// for callers who need all or nothing.
+/// It dereferences to a slice of the decoded elements. Call [`List::complete`] to fail if any element is missing.
 #[derive(Debug)]
 pub struct List<T> {
     items: Vec<T>,
@@ -15,7 +14,7 @@ pub struct List<T> {
 }
 
 impl<T> List<T> {
-    /// A list of readable elements and the errors of the others.
+    /// Creates a list from the decoded elements and the errors of the elements that could not be decoded.
     pub fn new(items: Vec<T>, unreadable: Vec<Error>) -> Self {
         Self { items, unreadable }
     }
@@ -28,7 +27,8 @@ impl<T> List<T> {
         }
     }
 
-    /// One [`Decode`](crate::ErrorKind::Decode) error, with its JSON path, for each element that could not be read.
+    /// Returns one [`Decode`](crate::ErrorKind::Decode) error, with its JSON path, for each element that could not be
+    /// decoded.
     pub fn unreadable(&self) -> &[Error] {
         &self.unreadable
     }
@@ -37,10 +37,10 @@ impl<T> List<T> {
         std::mem::take(&mut self.unreadable)
     }
 
-    /// All elements, or the error of the first one that could not be read.
+    /// Returns the elements, provided that all of them were decoded.
     ///
     /// # Errors
-    /// The first of [`List::unreadable`].
+    /// The first error in [`List::unreadable`].
     pub fn complete(self) -> Result<Vec<T>, Error> {
         match self.unreadable.into_iter().next() {
             Some(error) => Err(error),
@@ -48,7 +48,7 @@ impl<T> List<T> {
         }
     }
 
-    /// The readable elements.
+    /// Returns the decoded elements and discards the errors.
     pub fn into_items(self) -> Vec<T> {
         self.items
     }

@@ -95,7 +95,7 @@ impl ListSize {
     /// Adds a page with its response body and its number of elements.
     ///
     /// # Errors
-    /// [`TooLarge`](ErrorKind::TooLarge) if the list exceeds a limit, or if it would with the next page.
+    /// [`TooLarge`](ErrorKind::TooLarge) if the list exceeds a limit, or if the next page would exceed a limit.
     pub fn add_page(
         &mut self,
         body: &[u8],

@@ -1,6 +1,6 @@
-//! Forms with files.
+//! Encodes `multipart/form-data` request bodies.
 
-/// The content type and the body of a form (RFC 7578) with these texts and these files.
+/// Encodes text fields and files as a multipart form (RFC 7578). Returns the content type and the body.
 pub fn multipart(texts: &[(String, String)], files: &[(&str, Vec<u8>)]) -> (String, Vec<u8>) {
     let is_within = |boundary: &str, content: &[u8]| {
         content

@@ -1,4 +1,4 @@
-//! Lists that page by themselves.
+//! Automatic pagination for lists.
 
 use std::{
     collections::VecDeque,
@@ -11,10 +11,10 @@ use futures_util::{Stream, StreamExt};
 
 use crate::{Error, List, call::Call};
 
-/// One page: its elements and how to ask for the next one.
+/// One page of a list, with the token of the next page.
 #[derive(Debug)]
 pub struct Page<T> {
-    /// The elements, each readable or with its own error.
+    /// The elements of the page. An element that could not be decoded is an error.
     pub items: Vec<Result<T, Error>>,
     /// The token of the next page; `None` at the end.
     pub next: Option<String>,
@@ -22,11 +22,11 @@ pub struct Page<T> {
 
 type Fetch<T> = Pin<Box<dyn Future<Output = Result<Page<T>, Error>> + Send>>;
 
-/// A stream over all elements of a paged list; `.await` gives all of them at once.
+/// A stream of all elements of a paginated list. `.await` it to collect them all.
 ///
-/// The next page is asked for as soon as its token is known, while the elements of this one are handed out. A server
-/// that names the same page twice ends the stream with an error instead of a loop. After an error of a whole page the
-/// stream ends; an unreadable element is an error in its place and the stream goes on.
+/// The next page is prefetched while you consume the current page. If a page cannot be fetched, or the server repeats a
+/// page token, the stream yields an error and ends. If one element cannot be decoded, the stream yields an error in its
+/// place and continues.
 pub struct Pager<T> {
     fetch: Box<dyn FnMut(Option<String>) -> Fetch<T> + Send>,
     ready: VecDeque<Result<T, Error>>,
@@ -37,7 +37,7 @@ pub struct Pager<T> {
 }
 
 impl<T: Send + 'static> Pager<T> {
-    /// A pager over `fetch`, which is called with `None` for the first page and with each further page's token.
+    /// Creates a pager. `fetch` is called with `None` for the first page, and then with the token of each further page.
     pub fn new<F, R>(mut fetch: F) -> Self
     where
         F: FnMut(Option<String>) -> R + Send + 'static,
@@ -54,14 +54,14 @@ impl<T: Send + 'static> Pager<T> {
         }
     }
 
-    /// The same for a list without an end, which nobody can await.
+    /// Marks the list as endless. Awaiting an endless list fails, so read it as a stream.
     #[must_use]
     pub fn endless(mut self) -> Self {
         self.is_endless = true;
         self
     }
 
-    /// All elements.
+    /// Fetches all pages and returns their elements.
     ///
     /// # Errors
     /// The error of the first page that could not be fetched.

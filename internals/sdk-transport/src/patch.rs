@@ -1,14 +1,14 @@
-//! Three states of an updated field: keep, set, clear.
+//! A field in an update request, which can be kept, set or cleared.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// What an update does with one field. Absent is not null is not empty.
+/// The change to one field in an update request: keep it, set it or clear it.
 ///
-/// In JSON (and so in Python and Node) an absent field keeps, `null` clears, a value sets. Use it with
-/// `#[serde(default, skip_serializing_if = "Patch::is_keep")]`.
+/// In JSON, Python and Node, an omitted field is kept, `null` clears it, and any other value sets it, even an empty
+/// value. Use it with `#[serde(default, skip_serializing_if = "Patch::is_keep")]`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Patch<T> {
-    /// Leave the stored value as it is; nothing is sent.
+    /// Keep the current value. The field is not sent.
     #[default]
     Keep,
     /// Store this value.
@@ -18,12 +18,12 @@ pub enum Patch<T> {
 }
 
 impl<T> Patch<T> {
-    /// Whether nothing is to be sent.
+    /// Returns whether this is [`Patch::Keep`], which means that the field is not sent.
     pub const fn is_keep(&self) -> bool {
         matches!(self, Self::Keep)
     }
 
-    /// The same with a borrowed value.
+    /// Converts `&Patch<T>` to `Patch<&T>`.
     pub const fn as_ref(&self) -> Patch<&T> {
         match self {
             Self::Keep => Patch::Keep,

@@ -1,19 +1,21 @@
-//! Which proxy requests go through.
+//! Proxy settings.
 
 use std::fmt;
 
-/// Which proxy requests go through: `http://`, `https://`, `socks5://` (names are looked up here) or `socks5h://` (by the proxy).
-/// Requests to this machine go through none, except with [`Proxy::Always`].
+/// The proxy to send requests through.
+///
+/// Supported schemes are `http://`, `https://`, `socks5://` (local DNS lookup) and `socks5h://` (DNS lookup by the
+/// proxy). Loopback requests bypass the proxy, except with [`Proxy::Always`].
 #[derive(Clone, Default, PartialEq, Eq)]
 pub enum Proxy {
-    /// What `HTTP_PROXY`, `HTTPS_PROXY`, `ALL_PROXY` and `NO_PROXY` say.
+    /// Use the `HTTP_PROXY`, `HTTPS_PROXY`, `ALL_PROXY` and `NO_PROXY` environment variables.
     #[default]
     System,
-    /// None.
+    /// Do not use a proxy.
     None,
-    /// This one, for `http` and `https`.
+    /// Use this proxy URL for both HTTP and HTTPS requests.
     Url(String),
-    /// This one, also for `localhost`, which is then whatever the proxy takes for it.
+    /// Use this proxy URL for all requests, including `localhost`, which the proxy then resolves.
     Always(String),
 }
 

@@ -1,4 +1,5 @@
-//! Traces as plain records, for programs that have no `tracing` subscriber: Python's `logging` and Node's hook.
+//! Converts traces to plain log records, for callers without a `tracing` subscriber: Python's `logging` and Node's
+//! logger.
 
 use std::{fmt, sync::LazyLock};
 
@@ -29,16 +30,16 @@ const OURS: [&str; 4] = [
 /// What `HttpClient` says of a call that failed, before its span ends.
 const FAILED: &str = "call failed";
 
-/// Something that was traced. No secret that the client knows is in it.
+/// A log record from an API call. Secrets known to the client are redacted.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Record {
     /// `error`, `warn`, `info`, `debug` or `trace`.
     pub level: &'static str,
-    /// What happened: `call ended`, `call failed`, `trying again`, …
+    /// The log message, such as `call ended`, `call failed` or `trying again`.
     pub message: String,
-    /// Its facts and those of the call that it belongs to: `operation`, `method`, `path` (with placeholders), `status`,
-    /// `attempts`, `duration_ms`, `code`, …
+    /// The structured fields of the event and its call, such as `operation`, `method`, `path` (with placeholders),
+    /// `status`, `attempts`, `duration_ms` and `code`.
     pub fields: Map<String, Value>,
 }
 
@@ -65,10 +66,10 @@ impl fmt::Display for Record {
     }
 }
 
-/// A subscriber that tells `listener` of each event and of each call that ended. Give it to a call's future with
-/// [`WithSubscriber`](tracing::instrument::WithSubscriber), and to nothing else.
+/// Returns a `tracing` subscriber that calls `listener` for each event and each finished call.
 ///
-/// The listener is called in the middle of a call, on whatever thread carries it out, so it must not wait.
+/// Attach it only to a call's future, with [`WithSubscriber`](tracing::instrument::WithSubscriber). The listener runs
+/// during the call, on the call's thread, so it must not block.
 pub fn tell(listener: impl Fn(Record) + Send + Sync + 'static) -> Dispatch {
     // While there is one subscriber alone, `tracing` lets whichever thread comes to a span first decide for good whether anybody wants it.
     static SECOND: LazyLock<Dispatch> = LazyLock::new(|| Dispatch::new(NoSubscriber::new()));

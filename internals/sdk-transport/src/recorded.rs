@@ -1,4 +1,4 @@
-//! A transport that serves recorded answers: tests without sockets.
+//! A transport that serves recorded responses, for tests without network access.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -15,13 +15,15 @@ use crate::{BodyStream, Transport, TransportError, TransportErrorKind};
 
 type Key = (String, String);
 
-/// Serves answers by method and path with query.
+/// A test transport that serves canned responses, matched by method, path and query.
 ///
-/// Answers given for the same request are served in order; the last one stays. A request that nobody recorded is an
-/// error that names it and lists what there is.
+/// Several responses for the same request are served in order, and the last response is repeated. An unmatched request
+/// fails with an error that lists the known requests.
 ///
 /// ```
-/// # use sdk_transport::RecordedTransport;
+/// # mod palette_maas { pub mod maas { pub use sdk_transport::RecordedTransport; } }
+/// use palette_maas::maas::RecordedTransport;
+///
 /// let transport = RecordedTransport::new()
 ///     .on("GET", "/MAAS/api/2.0/zones/", 200, r#"[{"name":"default"}]"#);
 /// ```
@@ -32,12 +34,12 @@ pub struct RecordedTransport {
 }
 
 impl RecordedTransport {
-    /// A transport without answers.
+    /// Creates a transport with no responses.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Adds a JSON answer for this method and this path with query.
+    /// Adds a JSON response for a method and a path, including its query.
     #[must_use]
     pub fn on(
         self,
@@ -56,7 +58,7 @@ impl RecordedTransport {
         self.on_response(method, path_and_query, response)
     }
 
-    /// Adds a whole answer.
+    /// Adds a complete response, including its headers, for a method and a path.
     #[must_use]
     pub fn on_response(
         self,
@@ -73,7 +75,7 @@ impl RecordedTransport {
         self
     }
 
-    /// The requests so far, in order, as they were signed.
+    /// Returns the signed requests received so far, in order.
     pub fn requests(&self) -> Vec<Request<Bytes>> {
         self.requests
             .lock()

@@ -1,4 +1,4 @@
-//! Secrets that are never printed, and cutting known secrets out of text.
+//! A secret string type, and redaction of known secrets from text.
 
 use std::{
     borrow::Cow,
@@ -12,10 +12,10 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::error::MAX_ERROR_BODY;
 
-/// What stands in the place of a secret.
+/// The text that replaces a secret in output.
 pub const MASK: &str = "***";
 
-/// A string that prints as `***`, also when it is serialized. [`Secret::expose`] reads it.
+/// A secret string that prints and serializes as `***`. Call [`Secret::expose`] to read it.
 #[derive(Clone)]
 pub struct Secret(SecretString);
 
@@ -25,7 +25,7 @@ impl Secret {
         Self(SecretString::from(secret.into()))
     }
 
-    /// The secret itself. Do not print or store it.
+    /// Returns the secret in plain text. Do not log or store the result.
     pub fn expose(&self) -> &str {
         self.0.expose_secret()
     }
@@ -85,7 +85,9 @@ impl<'de> Deserialize<'de> for Secret {
     }
 }
 
-/// Whether a value of this name gives access, such as `power_pass`; addresses and user names occur in harmless texts too.
+/// Returns whether a parameter with this name is a credential, such as `power_pass`.
+///
+/// Addresses and usernames do not count, because they also appear in harmless text.
 pub fn gives_access(name: &str) -> bool {
     ["pass", "secret", "token", "key"]
         .iter()
@@ -110,16 +112,16 @@ pub fn names_secret(name: &str) -> bool {
     WORDS.iter().any(|word| word.eq_ignore_ascii_case(last))
 }
 
-/// The shortest secret that is cut out of text; shorter ones would shred it.
+/// Minimum length of a secret to redact, in bytes. Redacting shorter strings would make text unreadable.
 pub const SHORTEST_SECRET: usize = 4;
 
 /// Of a longer secret, so many bytes at its beginning give it away: servers cut what they quote.
 const HEAD: usize = 16;
 
-/// Knows the secrets of a client and cuts them out of any text: plain, percent-encoded, escaped as in JSON or HTML, in
-/// base64. Of a long secret the beginning is enough.
+/// Redacts a client's secrets from text.
 ///
-/// Clones share what they learn.
+/// It finds them in plain, percent-encoded, JSON-escaped, HTML-escaped and base64 form. A long secret is recognized by
+/// its beginning. Clones share the same set of secrets.
 #[derive(Clone, Default)]
 pub struct Redactor {
     needles: Arc<RwLock<Vec<Needle>>>,
@@ -150,12 +152,12 @@ impl Needle {
 }
 
 impl Redactor {
-    /// A redactor that knows nothing yet.
+    /// Creates a redactor with no secrets.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Learns a secret. Secrets shorter than [`SHORTEST_SECRET`] bytes are ignored.
+    /// Registers a secret to redact. Secrets shorter than [`SHORTEST_SECRET`] bytes are ignored.
     pub fn learn(&self, secret: &str) {
         let mut needles = self.needles.write().unwrap_or_else(PoisonError::into_inner);
         for form in forms(secret) {
@@ -167,14 +169,15 @@ impl Redactor {
         needles.sort_by_key(|needle| std::cmp::Reverse(needle.text.len()));
     }
 
-    /// Forgets a secret that no longer gives access, so that a program that runs for months does not look for thousands.
+    /// Unregisters an expired secret, so that a long-running process does not accumulate thousands of them.
     pub fn forget(&self, secret: &str) {
         let old = forms(secret);
         let mut needles = self.needles.write().unwrap_or_else(PoisonError::into_inner);
         needles.retain(|known| !old.contains(&known.text));
     }
 
-    /// One that knows this secret too, without telling the others: for secrets of one call that may be large.
+    /// Returns a redactor that also redacts this secret, without affecting existing clones. Use it for large secrets
+    /// that belong to one call.
     #[must_use]
     pub fn knowing(&self, secret: &str) -> Self {
         Self {
@@ -188,7 +191,7 @@ impl Redactor {
         }
     }
 
-    /// The text with every known secret replaced by `***`.
+    /// Returns the text with every known secret replaced by `***`.
     pub fn clean<'a>(&self, text: &'a str) -> Cow<'a, str> {
         let needles = self.needles.read().unwrap_or_else(PoisonError::into_inner);
         let known = || self.own.iter().chain(needles.iter());

@@ -1,4 +1,4 @@
-//! The real transport: reqwest with rustls, no redirects, loopback never through a proxy.
+//! The network transport, built on reqwest and rustls. It follows no redirects and bypasses the proxy for loopback.
 
 use std::{error::Error as StdError, net::ToSocketAddrs, sync::Arc, time::Duration};
 
@@ -25,7 +25,7 @@ pub(crate) struct ReqwestOptions<'a> {
     pub(crate) user_agent: &'a str,
 }
 
-/// Sends over the network.
+/// The default transport, which sends requests over the network with reqwest.
 #[derive(Clone, Debug)]
 pub struct ReqwestTransport {
     client: reqwest::Client,

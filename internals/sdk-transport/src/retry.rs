@@ -1,22 +1,23 @@
-//! Retrying as a pure value: no clock, no randomness, no I/O.
+//! The retry policy, as a pure function without a clock, randomness or I/O.
 
 use std::time::Duration;
 
-/// How often, how long and how fast failed calls are repeated.
+/// Controls how often and for how long failed requests are retried, and the backoff between attempts.
 ///
-/// [`RetryPolicy::next`] is a pure function; the sending loop draws the delay from the range that it names.
+/// [`RetryPolicy::next`] is a pure function that returns a delay range. The client picks a random delay from that
+/// range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RetryPolicy {
-    /// The most attempts, the first one included. 1 turns retrying off.
+    /// Maximum number of attempts, including the first. 1 disables retries.
     pub max_attempts: u32,
-    /// No attempt begins later than this after the first one began.
+    /// Maximum time from the start of the first attempt to the start of the last attempt.
     pub max_elapsed: Duration,
-    /// The longest delay before the second attempt; doubled for each further one.
+    /// Maximum delay before the first retry. It doubles for each further retry.
     pub base_delay: Duration,
-    /// The longest delay before any attempt, unless the server asks for more.
+    /// Maximum delay before any retry, unless the server requests a longer delay.
     pub max_delay: Duration,
-    /// A longer `Retry-After` than this is cut to it.
+    /// Maximum `Retry-After` delay to honor. A longer delay is reduced to this value.
     pub max_retry_after: Duration,
 }
 
@@ -32,41 +33,42 @@ impl Default for RetryPolicy {
     }
 }
 
-/// How an attempt ended, as far as retrying cares.
+/// The outcome of an attempt, classified for the retry decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// An answer that no repetition will change.
+    /// A response that a retry would not change.
     Final,
-    /// Nothing reached the server, or its answer proves that nothing was done.
+    /// The request did not reach the server, or the response proves that it had no effect.
     NotCarriedOut {
         /// The delay that the server asked for.
         retry_after: Option<Duration>,
     },
-    /// The connection died, time ran out, or the server's answer leaves open whether the deed was done.
+    /// The request may have taken effect: the connection broke, the request timed out, or the response is inconclusive.
     Unknown {
         /// The delay that the server asked for.
         retry_after: Option<Duration>,
     },
 }
 
-/// What to do after an attempt.
+/// The retry decision after an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision {
-    /// Try again after a delay drawn evenly from this range.
+    /// Retry after a delay chosen uniformly at random from this range.
     Retry {
-        /// The shortest delay.
+        /// The minimum delay.
         at_least: Duration,
-        /// The longest delay.
+        /// The maximum delay.
         at_most: Duration,
     },
-    /// Report the failure as it is.
+    /// Do not retry; return the error unchanged.
     Stop,
-    /// Report [`OutcomeUnknown`](crate::ErrorKind::OutcomeUnknown): repeating could do the deed twice.
+    /// Do not retry; return [`OutcomeUnknown`](crate::ErrorKind::OutcomeUnknown), because a retry could apply the
+    /// change twice.
     OutcomeUnknown,
 }
 
 impl RetryPolicy {
-    /// A policy that never repeats.
+    /// Returns a policy that never retries.
     pub fn never() -> Self {
         Self {
             max_attempts: 1,
@@ -74,30 +76,31 @@ impl RetryPolicy {
         }
     }
 
-    /// Sets the most attempts, the first one included.
+    /// Sets the maximum number of attempts, including the first.
     #[must_use]
     pub fn max_attempts(mut self, attempts: u32) -> Self {
         self.max_attempts = attempts;
         self
     }
 
-    /// Sets the time after which no attempt begins any more.
+    /// Sets the time limit for starting a retry, measured from the start of the first attempt.
     #[must_use]
     pub fn max_elapsed(mut self, elapsed: Duration) -> Self {
         self.max_elapsed = elapsed;
         self
     }
 
-    /// Sets the longest delay before the second attempt.
+    /// Sets the maximum delay before the first retry.
     #[must_use]
     pub fn base_delay(mut self, delay: Duration) -> Self {
         self.base_delay = delay;
         self
     }
 
-    /// Decides after attempt number `attempt` (the first is 1), `elapsed` after the first one began.
+    /// Decides whether to retry after attempt number `attempt`, counted from 1.
     ///
-    /// A call that is not `idempotent` is repeated only if the outcome proves that it was not carried out.
+    /// `elapsed` is the time since the first attempt started. A call that is not `idempotent` is retried only if the
+    /// outcome proves that it had no effect.
     pub fn next(
         &self,
         attempt: u32,

@@ -1,4 +1,4 @@
-//! The settings that all clients share: once for Rust's builders, once for languages that give them by name.
+//! Settings that all clients share, as Rust builder methods and as named settings for the language bindings.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -7,37 +7,38 @@ use crate::{
     definition::{Definition, Field, Given, Recorded, Taken, Type, options},
 };
 
-/// How a client is configured beside its URL and its credentials.
+/// Client settings other than the URL and credentials.
 #[options]
 pub struct Settings {
-    /// The longest time for one attempt, from sending to the last byte. Default 2 minutes. A list may take six times as
-    /// long in all, with no longer silence than this; default 5 minutes of silence.
+    /// Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes. For a list,
+    /// this is the maximum time without receiving data (default: 5 minutes), and the whole list can take six times as
+    /// long.
     pub timeout: Option<Duration>,
-    /// The longest time to connect. Default 10 seconds.
+    /// Timeout for establishing a connection. Default: 10 seconds.
     pub connect_timeout: Option<Duration>,
-    /// The most attempts of one call, the first included. Default 4.
+    /// Maximum number of attempts for one call, including the first. Default: 4.
     pub max_attempts: Option<u32>,
-    /// How many requests are under way at most. Default 8.
+    /// Maximum number of concurrent requests. Default: 8.
     pub max_in_flight: Option<u32>,
-    /// The application in the User-Agent, e.g. `provisioner/1.2`.
+    /// The application name to add to the `User-Agent` header, such as `provisioner/1.2`.
     pub application: Option<String>,
-    /// Headers on every request, e.g. for tracing.
+    /// Extra headers to send with every request, for example for tracing.
     pub headers: BTreeMap<String, String>,
-    /// Goes through this proxy instead of what `HTTP_PROXY` and its kin say. Loopback never goes through one.
+    /// The URL of the proxy to use, instead of `HTTP_PROXY` and related variables. Loopback requests bypass the proxy.
     pub proxy: Option<String>,
-    /// Goes through no proxy.
+    /// Do not use a proxy, even if the environment configures one.
     pub no_proxy: Option<bool>,
-    /// Trusts the authorities in this PEM file, beside the usual ones.
+    /// Path of a PEM file with CA certificates to trust, in addition to the default CAs.
     pub ca_file: Option<String>,
-    /// Trusts the authorities in this PEM text, beside the usual ones.
+    /// CA certificates to trust, as PEM text, in addition to the default CAs.
     pub ca_pem: Option<String>,
-    /// Trusts only the authorities given here, not the usual ones.
+    /// Trust only the CAs in `ca_file` and `ca_pem`, not the default CAs.
     pub only_these_ca: Option<bool>,
-    /// Presents this certificate and private key, both in one PEM text.
+    /// The client certificate and its private key for mutual TLS, in one PEM text.
     pub client_identity_pem: Option<Secret>,
-    /// Expects this name in the server's certificate instead of the URL's host.
+    /// The name to verify in the server's certificate, instead of the host in the URL.
     pub server_name: Option<String>,
-    /// Accepts any certificate from anybody: whoever sits on the path reads the API key.
+    /// Disable certificate verification. Anyone who can intercept the connection can then read the API key.
     pub danger_accept_any_certificate: Option<bool>,
 }
 
@@ -63,19 +64,19 @@ static GIVEN: Definition = Definition {
 };
 
 impl Settings {
-    /// Settings that were given by name, as other languages do.
+    /// Parses settings that a language binding passed by name.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) names what does not exist and what does not fit.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the name of the unknown or invalid setting.
     pub fn taken(mut given: Given) -> Result<Self, Error> {
         GIVEN.check(std::iter::empty(), &given)?;
         Self::take(&mut given, "settings")
     }
 
-    /// Sets what is said here and leaves the rest as it is.
+    /// Applies these settings to `options`. Options without a corresponding setting keep their values.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) for a file that cannot be read or a header that is malformed.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if a file cannot be read or a header is malformed.
     pub fn apply(self, options: &mut ClientOptions) -> Result<(), Error> {
         let mut tls = TlsOptions::new();
         if let Some(path) = &self.ca_file {
@@ -131,76 +132,78 @@ impl Settings {
     }
 }
 
-/// The methods that the builders of all clients share. The struct has its [`ClientOptions`] in the field `options`.
+/// Defines the methods that all client builders share. The builder must have an `options` field of type
+/// [`ClientOptions`].
 #[doc(hidden)]
 #[macro_export]
 macro_rules! shared_settings {
     () => {
-        /// The application in the User-Agent, e.g. `provisioner/1.2`.
+        /// The application name to add to the `User-Agent` header, such as `provisioner/1.2`.
         #[must_use]
         pub fn application(mut self, name: impl Into<String>) -> Self {
             self.options.application = Some(name.into());
             self
         }
 
-        /// The language in the User-Agent, for bindings.
+        /// Sets the programming language in the `User-Agent` header. For use by the language bindings.
         #[must_use]
         pub fn language(mut self, name: impl Into<String>) -> Self {
             self.options.language = name.into();
             self
         }
 
-        /// The longest time for one attempt, from sending to the last byte. Default 2 minutes. A list may take six times
-        /// as long in all, with no longer silence than this; default 5 minutes of silence.
+        /// Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes. For a
+        /// list, this is the maximum time without receiving data (default: 5 minutes), and the whole list can take six
+        /// times as long.
         #[must_use]
         pub fn timeout(mut self, timeout: ::std::time::Duration) -> Self {
             self.options.timeout = Some(timeout);
             self
         }
 
-        /// The longest time to connect. Default 10 s.
+        /// Timeout for establishing a connection. Default: 10 seconds.
         #[must_use]
         pub fn connect_timeout(mut self, timeout: ::std::time::Duration) -> Self {
             self.options.connect_timeout = timeout;
             self
         }
 
-        /// How failed calls are repeated. Default: 4 attempts within 90 s.
+        /// Sets the retry policy. Default: 4 attempts within 90 seconds.
         #[must_use]
         pub fn retry(mut self, policy: $crate::RetryPolicy) -> Self {
             self.options.retry = policy;
             self
         }
 
-        /// How much of an answer is accepted.
+        /// Sets the size limits for responses.
         #[must_use]
         pub fn limits(mut self, limits: $crate::Limits) -> Self {
             self.options.limits = limits;
             self
         }
 
-        /// The clock of waiters. Signatures, retries and rate limits stay on the wall clock.
+        /// Sets the clock used for polling and waiting. Signatures, retries and rate limits still use real time.
         #[must_use]
         pub fn clock(mut self, clock: $crate::Clock) -> Self {
             self.options.clock = clock;
             self
         }
 
-        /// The clock of signatures, retries and rate limits, for tests.
+        /// Sets the clock used for signatures, retries and rate limits. For use in tests.
         #[must_use]
         pub fn wall_clock(mut self, clock: $crate::Clock) -> Self {
             self.options.wall_clock = clock;
             self
         }
 
-        /// Which servers are trusted, and with which certificate the client shows itself.
+        /// Sets the TLS options: trusted CAs and the client certificate.
         #[must_use]
         pub fn tls(mut self, tls: $crate::TlsOptions) -> Self {
             self.options.tls = tls;
             self
         }
 
-        /// Trusts the authorities in this PEM file, beside the usual ones.
+        /// Trusts the CA certificates in this PEM file, in addition to the default CAs.
         ///
         /// # Errors
         /// [`InvalidInput`](ErrorKind::InvalidInput) if the file cannot be read.
@@ -212,60 +215,66 @@ macro_rules! shared_settings {
             Ok(self)
         }
 
-        /// Trusts the authorities that one of these environment variables names, beside the usual ones, as other programs of a language do.
+        /// Trusts the CA bundle that one of these environment variables points to, in addition to the default CAs.
+        ///
+        /// The language bindings use it to honor variables such as Python's `REQUESTS_CA_BUNDLE`.
         #[must_use]
         pub fn ca_variables(mut self, names: &'static [&'static str]) -> Self {
             self.options.tls = self.options.tls.ca_variables(names);
             self
         }
 
-        /// The proxy for all requests, e.g. `http://proxy.example.com:3128` or `socks5h://localhost:1080`. Default: what `HTTP_PROXY`, `HTTPS_PROXY`
-        /// and `NO_PROXY` say. Requests to this machine never go through one.
+        /// Sets the proxy URL, such as `http://proxy.example.com:3128` or `socks5h://localhost:1080`.
+        ///
+        /// By default, the client uses `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`. Loopback requests always bypass the
+        /// proxy.
         #[must_use]
         pub fn proxy(mut self, url: impl Into<String>) -> Self {
             self.options.proxy = $crate::Proxy::Url(url.into());
             self
         }
 
-        /// No proxy, whatever the environment says.
+        /// Do not use a proxy, even if the environment configures one.
         #[must_use]
         pub fn no_proxy(mut self) -> Self {
             self.options.proxy = $crate::Proxy::None;
             self
         }
 
-        /// How many requests are under way at most, over all clones. Default 8.
+        /// Maximum number of concurrent requests, across all clones of the client. Default: 8.
         #[must_use]
         pub fn max_in_flight(mut self, requests: usize) -> Self {
             self.options.max_in_flight = requests;
             self
         }
 
-        /// A header on every request, e.g. for tracing.
+        /// Adds a header to every request, for example for tracing.
         ///
         /// # Errors
-        /// [`InvalidInput`](ErrorKind::InvalidInput) if it is malformed or the client's own business.
+        /// [`InvalidInput`](ErrorKind::InvalidInput) if the header is malformed, or if the client sets this header
+        /// itself.
         pub fn header(mut self, name: &str, value: &str) -> Result<Self, $crate::Error> {
             self.options.add_header(name, value)?;
             Ok(self)
         }
 
-        /// Settings that were given by name, as other languages do.
+        /// Applies settings that a language binding passed by name.
         ///
         /// # Errors
-        /// [`InvalidInput`](ErrorKind::InvalidInput) for a file that cannot be read or a header that is malformed.
+        /// [`InvalidInput`](ErrorKind::InvalidInput) if a file cannot be read or a header is malformed.
         pub fn settings(mut self, settings: $crate::Settings) -> Result<Self, $crate::Error> {
             settings.apply(&mut self.options)?;
             Ok(self)
         }
 
-        /// Replaces the network, e.g. by a [`RecordedTransport`](crate::RecordedTransport).
+        /// Sends requests through a custom transport instead of the network, such as a
+        /// [`RecordedTransport`](crate::RecordedTransport).
         #[must_use]
         pub fn transport(self, transport: impl $crate::Transport) -> Self {
             self.shared_transport(::std::sync::Arc::new(transport))
         }
 
-        /// Replaces the network by a transport that the caller goes on to look at.
+        /// Like `transport`, but takes a shared transport, so that you can inspect it afterward.
         #[must_use]
         pub fn shared_transport(
             mut self,

@@ -1,7 +1,7 @@
-//! The clock of simulated servers that run in another process, so that clients wait in simulated time.
+//! Shares the clock of a simulator in another process, so that clients wait in simulated time.
 //!
-//! The servers keep a file up to date that maps wall time to simulated time; a client reads it again for each step. Following a file needs no request,
-//! which faults could meet and a history would show.
+//! The simulator maintains a file that maps real time to simulated time, and the client rereads it at each step. A file
+//! is used because HTTP requests would be affected by injected faults and would appear in the request history.
 
 use std::{
     path::{Path, PathBuf},
@@ -15,7 +15,8 @@ use url::{Host, Url};
 
 use crate::{Clock, Error};
 
-/// The variable that names the file. `testbed` prints it beside the addresses of the servers.
+/// The environment variable that holds the path of the simulator's clock file. `testbed` prints it with the server
+/// URLs.
 pub const SIMULATED_CLOCK: &str = "PALETTE_MAAS_SIMULATED_CLOCK";
 
 /// How long, at most, a sleeper does not notice that the clock was moved, paused or set to another speed.
@@ -41,11 +42,14 @@ impl Reading {
     }
 }
 
-/// The simulated clock that the environment names, for a client of the server at `base`; `None` without the variable, and for a server that is not on this
-/// machine: real servers go by real time, also where the variable was left behind.
+/// Returns the simulated clock that the environment specifies, for a client of the server at `base`.
+///
+/// Returns `None` if the variable is unset or the server is not on loopback. Real servers therefore use real time, even
+/// if the variable is still set.
 ///
 /// # Errors
-/// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the file cannot be read, as after the servers have stopped.
+/// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the clock file cannot be read, for example after the simulator
+/// has stopped.
 pub fn simulated_clock(
     base: &Url,
     variable: impl Fn(&str) -> Option<String>,

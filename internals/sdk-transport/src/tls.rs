@@ -1,4 +1,4 @@
-//! Checks certificates with rustls, as [`TlsOptions`] ask for.
+//! Verifies certificates with rustls, according to [`TlsOptions`].
 #![cfg_attr(
     not(feature = "reqwest"),
     allow(dead_code, reason = "an own transport has its own TLS")
@@ -29,9 +29,9 @@ use rustls::{
 pub use crate::TlsOptions;
 use crate::{Error, ErrorKind, Secret, environment, tls_options::Identity};
 
-/// Installs a provider of rustls for this process, `ring` by default, if the program has not chosen another.
+/// Installs a process-wide rustls crypto provider (`ring` by default), unless a provider is already installed.
 ///
-/// Clients do not need it: they use the provider that the program has chosen, or else one for themselves alone.
+/// The clients do not require this. They use the installed provider, or else a private provider.
 pub fn install_crypto_provider() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
@@ -162,16 +162,17 @@ impl TlsOptions {
     }
 }
 
-/// A client certificate with its private key, which can be renewed. Clones share it. Connections that are open keep the earlier one.
+/// A renewable client certificate and private key. Clones share it. Open connections keep using the previous
+/// certificate.
 #[derive(Clone, Default)]
 pub struct ClientIdentity(Arc<RwLock<Option<Arc<CertifiedKey>>>>);
 
 impl ClientIdentity {
-    /// Presents this certificate and private key (PEM, both in one text) from now on.
+    /// Replaces the certificate and private key for new connections. Both must be in one PEM text.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) for any other text, [`Tls`](crate::ErrorKind::Tls) for a key that does not belong to the
-    /// certificate.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the text is not such a PEM, or
+    /// [`Tls`](crate::ErrorKind::Tls) if the key does not match the certificate.
     pub fn renew(&self, pem: &Secret) -> Result<(), Error> {
         let (certificates, key) = identity(pem.expose().as_bytes()).ok_or_else(|| {
             Error::invalid_input(

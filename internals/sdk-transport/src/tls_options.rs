@@ -1,10 +1,11 @@
-//! Which servers are trusted, and what the client shows them.
+//! TLS settings: trusted CAs and the client certificate.
 
 use std::{fmt, path::Path};
 
 use crate::{Error, Secret};
 
-/// How servers prove who they are, and how the client does. By default the web's usual authorities are trusted.
+/// TLS settings: the CAs to trust and the client certificate to present. By default, the standard public CAs are
+/// trusted.
 #[derive(Clone, Default)]
 pub struct TlsOptions {
     pub(crate) ca_pem: Vec<Vec<u8>>,
@@ -16,22 +17,22 @@ pub struct TlsOptions {
 }
 
 impl TlsOptions {
-    /// The defaults.
+    /// Returns the default options.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Trusts the authorities in this PEM text, beside the usual ones.
+    /// Trusts the CA certificates in this PEM text, in addition to the default CAs.
     ///
-    /// A server's own certificate will do as well, such as one that is signed by itself: then exactly this one is accepted,
-    /// for the names and the time that it is made for.
+    /// You can also pass the server's own certificate, such as a self-signed certificate. Exactly that certificate is
+    /// then accepted, for its names and within its validity period.
     #[must_use]
     pub fn ca_pem(mut self, pem: impl Into<Vec<u8>>) -> Self {
         self.ca_pem.push(pem.into());
         self
     }
 
-    /// Trusts the authorities in this PEM file, beside the usual ones; see [`TlsOptions::ca_pem`].
+    /// Trusts the CA certificates in this PEM file, in addition to the default CAs. See [`TlsOptions::ca_pem`].
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the file cannot be read.
@@ -47,29 +48,31 @@ impl TlsOptions {
         Ok(self.ca_pem(pem))
     }
 
-    /// Trusts the authorities in the PEM file, or in the folder of such files, that an environment variable names, beside the usual ones: the
-    /// first of these that is set. It counts for HTTPS only, and not beside [`TlsOptions::only_these_ca`].
+    /// Trusts the CA bundle that an environment variable points to, in addition to the default CAs.
+    ///
+    /// The first of these variables that is set is used. It can point to a PEM file or a directory of PEM files. It
+    /// applies only to HTTPS, and is ignored with [`TlsOptions::only_these_ca`].
     #[must_use]
     pub fn ca_variables(mut self, names: &'static [&'static str]) -> Self {
         self.ca_variables = names;
         self
     }
 
-    /// Trusts only the authorities and certificates given here, not the usual ones.
+    /// Trusts only the CAs and certificates in these options, not the default CAs.
     #[must_use]
     pub fn only_these_ca(mut self) -> Self {
         self.only_these_ca = true;
         self
     }
 
-    /// Presents this certificate and private key (PEM, both in one text) to the server.
+    /// Sets the client certificate and private key for mutual TLS. Both must be in one PEM text.
     #[must_use]
     pub fn client_identity_pem(mut self, pem: impl Into<Secret>) -> Self {
         self.identity = Identity::Pem(pem.into());
         self
     }
 
-    /// Presents what this identity holds when a connection begins.
+    /// Sets a renewable client certificate. Each new connection presents the identity's current certificate.
     #[cfg(feature = "client")]
     #[must_use]
     pub fn client_identity(mut self, identity: crate::ClientIdentity) -> Self {
@@ -77,16 +80,17 @@ impl TlsOptions {
         self
     }
 
-    /// Expects this name in the server's certificate instead of the URL's host, and asks the server for it.
+    /// Sets the name to verify in the server's certificate and to send as SNI, instead of the host in the URL.
     ///
-    /// Through a proxy the certificate is checked alike, but the server is asked for the URL's host (SNI).
+    /// Through a proxy, the certificate is still verified against this name, but SNI uses the host in the URL.
     #[must_use]
     pub fn server_name(mut self, name: impl Into<String>) -> Self {
         self.server_name = Some(name.into());
         self
     }
 
-    /// Accepts any certificate from anybody. Whoever sits on the path reads the API key; use [`TlsOptions::ca_pem`].
+    /// Disables certificate verification. Anyone who can intercept the connection can then read the API key. Prefer
+    /// [`TlsOptions::ca_pem`].
     #[must_use]
     pub fn danger_accept_any_certificate(mut self) -> Self {
         self.accept_any_certificate = true;

@@ -1,4 +1,4 @@
-//! The seam between a client and the network.
+//! The interface between a client and the network.
 
 use std::{error::Error as StdError, fmt, pin::Pin};
 
@@ -6,26 +6,26 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::Stream;
 
-/// The body of an answer while it arrives.
+/// A streamed response body.
 pub type BodyStream = Pin<Box<dyn Stream<Item = Result<Bytes, TransportError>> + Send>>;
 
-/// Sends one request and returns the answer's head as soon as it is there. Redirects are not followed.
+/// Sends one HTTP request and returns the response as soon as its headers arrive. Redirects are not followed.
 ///
-/// [`ReqwestTransport`](crate::ReqwestTransport) is the real one; [`RecordedTransport`](crate::RecordedTransport)
-/// serves recorded answers, so that users can test their own code without sockets.
+/// [`ReqwestTransport`](crate::ReqwestTransport) uses the network. [`RecordedTransport`](crate::RecordedTransport)
+/// serves recorded responses, so that you can test your code without a server.
 #[async_trait]
 pub trait Transport: Send + Sync + 'static {
     /// Sends one signed request.
     ///
     /// # Errors
-    /// A [`TransportError`] says how far the request got.
+    /// A [`TransportError`], whose kind shows whether the request may have been sent.
     async fn send(
         &self,
         request: http::Request<Bytes>,
     ) -> Result<http::Response<BodyStream>, TransportError>;
 }
 
-/// How far a request got that had no proper answer.
+/// The stage at which a request failed without a complete response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TransportErrorKind {
@@ -35,11 +35,11 @@ pub enum TransportErrorKind {
     Tls,
     /// The connection broke after the request may have been sent.
     Broken,
-    /// The transport cannot send such a request at all.
+    /// The transport does not support this request.
     Refused,
 }
 
-/// Why there is no proper answer.
+/// A network-level failure that prevented a complete response.
 #[derive(Debug)]
 pub struct TransportError {
     kind: TransportErrorKind,
@@ -48,7 +48,7 @@ pub struct TransportError {
 }
 
 impl TransportError {
-    /// An error of this kind.
+    /// Creates a transport error.
     pub fn new(kind: TransportErrorKind, message: impl Into<String>) -> Self {
         Self {
             kind,
@@ -57,14 +57,14 @@ impl TransportError {
         }
     }
 
-    /// The error below.
+    /// Sets the underlying error.
     #[must_use]
     pub fn with_source(mut self, source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
         self.source = Some(source.into());
         self
     }
 
-    /// How far the request got.
+    /// Returns the stage at which the request failed.
     pub fn kind(&self) -> TransportErrorKind {
         self.kind
     }

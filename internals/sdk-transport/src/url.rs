@@ -1,14 +1,16 @@
-//! Base URLs as users write them.
+//! Parses and validates the base URL of a server.
 
 use ::url::{Host, Url};
 
 use crate::Error;
 
-/// Reads the URL of a server: `http` or `https`, a host, perhaps a path; no user, password, query or fragment.
-/// The path of the result ends with `/`.
+/// Parses a server's base URL, and ensures that its path ends with `/`.
+///
+/// The URL must use `http` or `https`, and can have a path. It must not have a username, password, query or fragment.
 ///
 /// # Errors
-/// [`InvalidInput`](crate::ErrorKind::InvalidInput) says what is wrong. The URL itself is not repeated, since it may hold a password.
+/// [`InvalidInput`](crate::ErrorKind::InvalidInput) with the reason. The error omits the URL, because it may contain a
+/// password.
 pub fn parse_base(text: &str) -> Result<Url, Error> {
     let text = text.trim();
     if text.is_empty() {
@@ -44,7 +46,7 @@ pub fn parse_base(text: &str) -> Result<Url, Error> {
     Ok(url)
 }
 
-/// Whether the host is this machine: `localhost`, 127.0.0.0/8 or `::1`.
+/// Returns whether the URL's host is a loopback address: `localhost`, 127.0.0.0/8 or `::1`.
 pub fn is_loopback(url: &Url) -> bool {
     match url.host() {
         Some(Host::Ipv4(ip)) => ip.is_loopback(),

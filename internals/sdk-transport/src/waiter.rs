@@ -1,4 +1,4 @@
-//! Waiting for a state, with injected time and distinct ends.
+//! Polls until a state is reached, using an injectable clock.
 
 use std::{fmt, future::Future, sync::Arc, time::Duration};
 
@@ -7,38 +7,38 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{Clock, Error, ErrorKind, Redactor, clock::in_words};
 
-/// What one poll found.
+/// The result of one poll.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Observation<T> {
-    /// The awaited state.
+    /// The target state was reached.
     Reached(T),
-    /// Not yet; `state` is the server's own word for where it is.
+    /// The target state has not been reached yet.
     Pending {
-        /// The present state.
+        /// The current state, as the server names it.
         state: String,
     },
-    /// A state from which the awaited one cannot be reached.
+    /// The object is in a state from which it cannot reach the target state.
     Failed {
-        /// The present state.
+        /// The current state, as the server names it.
         state: String,
-        /// The server's reason.
+        /// The reason for the failure, as the server reports it.
         reason: String,
     },
 }
 
-/// One poll of a waiter, reported as it happens.
+/// A progress report, sent after each poll of a wait.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct WaitProgress {
-    /// What is waited for, e.g. `machine p77gwg deployed`.
+    /// A description of the target state, such as `machine p77gwg deployed`.
     pub subject: String,
-    /// The state that was seen, or the error of a poll that failed and will be repeated.
+    /// The observed state, or the error message if this poll failed and will be retried.
     pub state: String,
-    /// Whether the state differs from that of the poll before.
+    /// Whether the state has changed since the previous poll.
     pub changed: bool,
-    /// Polls so far, this one included.
+    /// Number of polls so far, including this poll.
     pub looks: u32,
-    /// Time since waiting began, on the waiter's clock.
+    /// Time since the wait started, measured on the waiter's clock.
     #[serde(rename = "elapsed_ms", serialize_with = "as_millis")]
     pub elapsed: Duration,
 }
@@ -49,30 +49,34 @@ fn as_millis<S: serde::Serializer>(duration: &Duration, serializer: S) -> Result
 
 type OnProgress = Arc<dyn Fn(&WaitProgress) + Send + Sync>;
 
-/// How long and how often to poll.
+/// The timeout, polling interval and progress callback of a wait.
 ///
 /// ```
-/// # use sdk_transport::WaitOptions;
+/// # mod palette_maas { pub use sdk_transport::WaitOptions; }
 /// use std::time::Duration;
 ///
-/// let patient = WaitOptions::new()
+/// use palette_maas::WaitOptions;
+///
+/// let options = WaitOptions::new()
 ///     .timeout(Duration::from_secs(40 * 60))
-///     .on_progress(|seen| println!("{} after {:?}", seen.state, seen.elapsed));
+///     .on_progress(|progress| println!("{} after {:?}", progress.state, progress.elapsed));
 /// ```
 ///
-/// A wait takes them last: `machine.wait_deployed(&patient).await?`.
+/// Pass the options as the last argument of a wait method: `machine.wait_deployed(&options).await?`.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct WaitOptions {
-    /// The longest wait, on the waiter's clock; 0 polls once. Default 1 hour, or what the awaited thing usually takes where that is more.
+    /// Maximum time to wait, on the waiter's clock. Zero polls once.
+    ///
+    /// Default: 1 hour, or longer for operations that usually take longer.
     pub timeout: Option<Duration>,
-    /// The delay after the first poll; it grows by half after each poll without a change. Default 5 s.
+    /// The delay after the first poll. It grows by 50% after each poll that finds no change. Default: 5 seconds.
     pub min_delay: Duration,
-    /// The longest delay between polls. Default 30 s.
+    /// Maximum delay between polls. Default: 30 seconds.
     pub max_delay: Duration,
-    /// Cancels the wait.
+    /// A token that cancels the wait.
     pub cancel: Option<CancellationToken>,
-    /// Is called after each poll.
+    /// A callback that runs after each poll.
     pub on_progress: Option<OnProgress>,
 }
 
@@ -89,19 +93,19 @@ impl Default for WaitOptions {
 }
 
 impl WaitOptions {
-    /// The defaults.
+    /// Returns the default options.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Sets the longest wait.
+    /// Sets the maximum time to wait.
     #[must_use]
     pub fn timeout(mut self, timeout: Duration) -> Self {
         self.timeout = Some(timeout);
         self
     }
 
-    /// Sets the shortest and the longest delay between polls.
+    /// Sets the minimum and maximum delay between polls.
     #[must_use]
     pub fn delays(mut self, min: Duration, max: Duration) -> Self {
         self.min_delay = min;
@@ -137,11 +141,17 @@ impl fmt::Debug for WaitOptions {
 /// What was seen at most so long ago says how things stand at the end of a wait.
 const FRESH: Duration = Duration::from_secs(1);
 
-/// Polls until the awaited state is there.
+/// Polls until a target state is reached.
 ///
-/// Four distinct ends: the value; [`FailedState`](ErrorKind::FailedState) with the server's reason;
-/// [`Timeout`](ErrorKind::Timeout) with the last state seen; [`Cancelled`](ErrorKind::Cancelled). A poll that fails
-/// with a retryable error is reported as progress and repeated; any other error ends the wait.
+/// A wait ends in one of four ways:
+///
+/// - It returns the value when the target state is reached.
+/// - It fails with [`FailedState`](ErrorKind::FailedState) and the server's reason.
+/// - It fails with [`Timeout`](ErrorKind::Timeout) and the last observed state.
+/// - It fails with [`Cancelled`](ErrorKind::Cancelled).
+///
+/// If a poll fails with a retryable error, the error is reported as progress and polling continues. Any other error
+/// ends the wait.
 #[derive(Debug)]
 pub struct Waiter<'a> {
     clock: &'a Clock,
@@ -152,7 +162,7 @@ pub struct Waiter<'a> {
 }
 
 impl<'a> Waiter<'a> {
-    /// A waiter for `subject`, e.g. `machine p77gwg deployed`.
+    /// Creates a waiter. `subject` describes the target state, such as `machine p77gwg deployed`.
     pub fn new(clock: &'a Clock, options: &'a WaitOptions, subject: impl Into<String>) -> Self {
         Self {
             clock,
@@ -163,21 +173,21 @@ impl<'a> Waiter<'a> {
         }
     }
 
-    /// The longest wait if the caller sets none.
+    /// Sets the default timeout, which applies if the options have no timeout.
     #[must_use]
     pub fn usual(mut self, timeout: Duration) -> Self {
         self.usual = timeout;
         self
     }
 
-    /// Cuts the secrets that it knows out of states and reasons.
+    /// Sets the redactor that removes secrets from reported states and reasons.
     #[must_use]
     pub fn redactor(mut self, redactor: Redactor) -> Self {
         self.redactor = redactor;
         self
     }
 
-    /// Waits, with `poll` observing once.
+    /// Calls `poll` repeatedly until the wait ends.
     ///
     /// # Errors
     /// See [`Waiter`].

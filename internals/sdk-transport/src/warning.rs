@@ -1,7 +1,7 @@
-//! Warnings: what a program should hear although its call goes on.
+//! Warnings about problems that do not fail the call.
 //!
-//! `tracing` gets each of them. Python's warnings and Node's `process.emitWarning` hear them through [`heard`], also where
-//! nothing is logged.
+//! Every warning goes to `tracing`. Through [`heard`], warnings also reach Python's `warnings` and Node's
+//! `process.emitWarning`, even if logging is off.
 
 use std::{
     collections::BTreeSet,
@@ -14,7 +14,7 @@ tokio::task_local! {
     static LISTENER: Listener;
 }
 
-/// Warns the program whose call this is.
+/// Emits a warning to the caller of the current call.
 pub fn warn(message: &str) {
     let message = &*crate::text::one_line(message);
     tracing::warn!("{message}");
@@ -22,9 +22,9 @@ pub fn warn(message: &str) {
     let _ = LISTENER.try_with(|listener| listener(message));
 }
 
-/// The call, with `listener` hearing each of its warnings once.
+/// Runs a call and passes each of its warnings to `listener` once.
 ///
-/// The listener is called in the middle of the call, on whatever thread carries it out, so it must not wait.
+/// The listener runs during the call, on the call's thread, so it must not block.
 pub async fn heard<F: Future>(
     listener: impl Fn(&str) + Send + Sync + 'static,
     call: F,

@@ -1,11 +1,11 @@
-//! Web pages where an API's JSON was expected: a proxy's log-in, another server, a path that is not the API's.
+//! Detects a web page in place of a JSON response, such as a proxy's login page or the result of a wrong URL.
 
 use crate::Error;
 
 /// The longest title that is repeated.
 const LONGEST_TITLE: usize = 120;
 
-/// Whether an answer's body is HTML or XML.
+/// Returns whether a response body is HTML or XML.
 #[must_use]
 pub fn is_web_page(body: &[u8]) -> bool {
     body.trim_ascii_start().starts_with(b"<")

@@ -1,4 +1,4 @@
-//! What a call answers to a caller without Rust's types.
+//! The untyped result of a call, for the language bindings.
 
 use std::{collections::BTreeMap, io};
 
@@ -12,17 +12,18 @@ use serde_json::{
 use super::normal::whole;
 use crate::{Error, ErrorKind, List, Page, Secret};
 
-/// An answer as JSON text in the form that [`normal`](super::normal()) gives it: every field is there, under the name that it
-/// has in every language.
+/// The result of a call as JSON text, for the language bindings.
+///
+/// The text is [normalized](super::normal()): every field is present, under the name that all languages use.
 #[derive(Debug)]
 pub enum Answer {
-    /// One value.
+    /// A single JSON value.
     Value(String),
     /// The elements of a list.
     Elements {
-        /// Those that could be read.
+        /// The elements that were decoded successfully.
         items: Vec<Box<str>>,
-        /// One error for each of the others.
+        /// One error for each element that could not be decoded.
         unreadable: Vec<Error>,
         /// The token of the next page, if there is one.
         next: Option<String>,
@@ -30,7 +31,7 @@ pub enum Answer {
 }
 
 impl Answer {
-    /// A list, perhaps with more pages.
+    /// Creates a list result, with the token of the next page if there is one.
     pub fn elements(mut list: List<Box<str>>, next: Option<String>) -> Self {
         Self::Elements {
             unreadable: list.take_unreadable(),
@@ -39,10 +40,10 @@ impl Answer {
         }
     }
 
-    /// The JSON text of a value.
+    /// Serializes a value as a result.
     ///
     /// # Errors
-    /// [`Internal`](ErrorKind::Internal) if it has none.
+    /// [`Internal`](ErrorKind::Internal) if the value cannot be serialized.
     pub fn of<T: Serialize + ?Sized>(value: &T) -> Result<Self, Error> {
         text(value).map(Self::Value)
     }
@@ -69,16 +70,16 @@ impl Formatter for WholeNumbers {
     }
 }
 
-/// The answer of a call with a body of its own.
+/// Converts the return value of a hand-written call to an [`Answer`].
 pub trait Answered {
-    /// The answer as text.
+    /// Serializes the value as JSON text.
     ///
     /// # Errors
-    /// [`Internal`](ErrorKind::Internal) if it has none.
+    /// [`Internal`](ErrorKind::Internal) if the value cannot be serialized.
     fn answer(self) -> Result<Answer, Error>;
 }
 
-/// Makes types with `Serialize` answers.
+/// Implements `Answered` for types that implement `Serialize`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! answered {

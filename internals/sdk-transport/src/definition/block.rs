@@ -1,4 +1,4 @@
-//! Calls and blocks of calls.
+//! Metadata for API calls and the `impl` blocks that contain them.
 
 use std::{future::Future, pin::Pin};
 
@@ -10,67 +10,68 @@ use super::{
 };
 use crate::{Error, ErrorKind};
 
-/// The calls of one `impl` block.
+/// Metadata for the API calls in one `impl` block.
 pub struct Block<C: 'static> {
-    /// The name of the class in every language, e.g. `MachineHandle`; `Client` for calls of the client itself.
+    /// The class name in all languages, such as `MachineHandle`. Methods of the client itself use `Client`.
     pub class: &'static str,
-    /// The client's method that gives the class; `None` if another block says so.
+    /// The client method that returns this class, or `None` if another block declares that method.
     pub accessor: Option<&'static str>,
-    /// The noun, e.g. `machine`.
+    /// The resource type, such as `machine`.
     pub noun: &'static str,
-    /// The Rust module.
+    /// The Rust module that defines the block.
     pub module: &'static str,
-    /// What the class is for; Markdown.
+    /// The class's documentation, in Markdown.
     pub doc: &'static str,
-    /// What names the one object that the calls are about.
+    /// The fields that identify the object that a handle acts on, such as `system_id`.
     pub keys: &'static [Field],
-    /// The calls.
+    /// The calls in this block.
     pub calls: &'static [Entry<C>],
 }
 
-/// A call and, if its request does not say it all, the way to carry it out.
+/// One API call: its definition, and its implementation if that is hand-written.
 pub struct Entry<C: 'static> {
-    /// What it is.
+    /// The call's metadata.
     pub definition: Definition,
-    /// The function with a body of its own.
+    /// The hand-written implementation, or `None` if the request is built from the definition.
     pub by_hand: Option<ByHand<C>>,
 }
 
-/// Carries a call out that has a body of its own.
+/// A function that runs a hand-written call with untyped arguments.
 pub type ByHand<C> = fn(C, Given) -> Pin<Box<dyn Future<Output = Result<Answer, Error>> + Send>>;
 
-/// What a call is.
+/// Metadata for one API call: its name, arguments, result type and HTTP request.
 pub struct Definition {
-    /// Its name in errors and traces, e.g. `machine.deploy`.
+    /// The operation name used in errors and traces, such as `machine.deploy`.
     pub name: &'static str,
     /// The function's name, e.g. `deploy`.
     pub function: &'static str,
-    /// What it does; Markdown.
+    /// The call's documentation, in Markdown.
     pub doc: &'static str,
-    /// Whether users may call it.
+    /// Whether the call is part of the public API.
     pub public: bool,
-    /// What it takes. The fields of options stand beside the other arguments.
+    /// The call's arguments. The fields of an options struct are passed alongside the other arguments.
     pub arguments: &'static [Field],
-    /// What it answers.
+    /// The type of the call's result.
     pub answer: Type,
-    /// What is sent, unless the function has a body of its own.
+    /// The HTTP request to send, or `None` if the call is hand-written.
     pub operation: Option<Operation>,
 }
 
-/// What only some versions of a server know.
+/// The range of server versions that support a call or an argument.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Limit {
     /// The name of the argument; `None` for the call itself.
     pub argument: Option<&'static str>,
-    /// The first version.
+    /// The first server version that supports it.
     pub since: Option<&'static str>,
-    /// The last version.
+    /// The last server version that supports it.
     pub until: Option<&'static str>,
 }
 
 impl Definition {
-    /// What the call takes beside its keys, options by their fields.
+    /// Iterates over the call's arguments, excluding the handle's keys. Options structs are flattened into their
+    /// fields.
     pub fn fields(&self) -> impl Iterator<Item = &'static Field> {
         let options = |argument: &'static Field| match argument.kind {
             Type::Record(record) if record().input.is_some() => record().fields,
@@ -79,7 +80,7 @@ impl Definition {
         self.arguments.iter().flat_map(options)
     }
 
-    /// What of the call, as far as `given` concerns it, only some versions know.
+    /// Returns the server version requirements of the call, and of the arguments for which `given` returns true.
     pub fn limits(&self, given: impl Fn(&str) -> bool) -> Vec<Limit> {
         let call = self.operation.iter().map(|operation| Limit {
             argument: None,
@@ -98,116 +99,122 @@ impl Definition {
     }
 }
 
-/// What a call sends.
+/// Describes the HTTP request that a call sends.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Operation {
     /// The HTTP method.
     pub method: &'static str,
-    /// The path below the API's base, with the arguments' names in braces; `{+name}` may contain slashes.
+    /// The path relative to the API base URL, with argument names in braces. A `{+name}` argument can contain slashes.
     pub path: &'static str,
-    /// The operation's name in the query.
+    /// The value of the `op` query parameter.
     pub op: Option<&'static str>,
-    /// Whether repeating it does no harm.
+    /// Whether the request is safe to repeat.
     pub idempotent: bool,
-    /// Whether it changes nothing, although its method says otherwise.
+    /// Whether the request is read-only even though its HTTP method suggests a change.
     pub reads: bool,
-    /// How bytes are sent.
+    /// How binary arguments are encoded.
     pub bytes: BytesAs,
-    /// Who may make the call.
+    /// The permission level that the call requires.
     pub right: Right,
-    /// Whether it belongs to the tenant rather than to a project.
+    /// Whether the call applies to the tenant rather than to a project.
     pub tenant: bool,
-    /// Where the arguments stand in the body.
+    /// The location of the arguments within the request body.
     pub body: Option<&'static str>,
-    /// Which part of the answer is meant.
+    /// The path of the part of the response to return.
     pub answer: Option<&'static str>,
-    /// The field and the value of an object that is as asked already (`locked=true`). Where the server refuses such a call,
-    /// the object is looked at before that is reported.
+    /// A `field=value` condition, such as `locked=true`, that shows that the object is already in the requested state.
+    ///
+    /// If the server rejects the call, the client reads the object and checks this condition before it reports an
+    /// error.
     pub already: Option<&'static str>,
-    /// The first version that knows the call.
+    /// The first server version that supports the call.
     pub since: Option<&'static str>,
-    /// The last version that knows the call.
+    /// The last server version that supports the call.
     pub until: Option<&'static str>,
 }
 
-/// How the bytes among a call's arguments are sent.
+/// How a call's binary arguments are encoded in the request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum BytesAs {
-    /// As text in base64, like any other value.
+    /// As base64 text in an ordinary field.
     Base64,
-    /// As files of a form.
+    /// As file parts of a multipart form.
     File,
-    /// As the whole body.
+    /// As the entire request body.
     Body,
 }
 
-/// Who may make a call.
+/// The permission level that a call requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Right {
-    /// Anybody: it is sent without credentials.
+    /// No authentication. The request is sent without credentials.
     Anybody,
-    /// Every user.
+    /// Any authenticated user.
     User,
-    /// The object's owner, and administrators.
+    /// The object's owner or an administrator.
     Owner,
-    /// Administrators.
+    /// Administrators only.
     Administrator,
 }
 
-/// A client whose calls are described.
+/// A client that provides metadata for its calls, so that the language bindings can invoke them by name.
 pub trait Api: Clone + Send + Sync + 'static {
-    /// All its blocks.
+    /// The metadata for all of the client's calls.
     const BLOCKS: &'static [&'static Block<Self>];
 
-    /// Sends a call that has no body of its own.
+    /// Sends a call whose request is built from its definition.
     fn send(
         &self,
         call: &'static Definition,
         given: Given,
     ) -> impl Future<Output = Result<Answer, Error>> + Send;
 
-    /// Whether this text can be such a key, e.g. a `system_id`: then it is taken for one, and else for a name.
+    /// Returns whether the text has the format of the given key, such as a `system_id`. Other text is treated as a
+    /// name.
     fn is_key(_key: &str, _text: &str) -> bool {
         true
     }
 
-    /// Whether the server passes over keys in a list that it does not know, where one alone is an error.
+    /// Whether the server silently ignores unknown keys in a list, although a single unknown key is an error.
     const PASSES_OVER_UNKNOWN: bool = false;
 
-    /// Whether a text that can be a key may as well be a name: a host called `master`.
+    /// Returns whether text in the format of a key could also be a name, such as the hostname `master`.
     fn reads_like_name(_text: &str) -> bool {
         false
     }
 
-    /// Whether the server has not found the object itself, rather than something of it.
+    /// Returns whether a not-found error refers to the object itself, rather than to one of its parts.
     fn is_about_key(_error: &Error) -> bool {
         false
     }
 
-    /// What a handle's names have led to.
+    /// Returns the handle's cache of resolved names.
     fn remembered(&self) -> &Remembered {
         const { &Remembered::nothing() }
     }
 
-    /// Looks objects up by their names; `None` if the list of all such objects will do.
+    /// Looks up objects by name. Returns `None` to fall back to listing all objects of the type.
     fn look_up<'a>(&'a self, _record: &'static Record, _names: &'a [String]) -> Option<LookUp<'a>> {
         None
     }
 
-    /// Whether all such objects are listed for an error that names similar ones. A program that only catches it would wait for nothing.
+    /// Returns whether to list all objects of this type, so that a not-found error can suggest similar names.
+    ///
+    /// The extra request is wasted if the calling code only catches the error.
     fn names_similar(&self, _record: &'static Record) -> bool {
         true
     }
 
-    /// Where the result of an operation such as `machine.allocate` is seen, if a list of everything does not show it well.
+    /// Returns a hint on how to find the result of an interrupted operation, such as `machine.allocate`, if a plain
+    /// list would not show it.
     fn where_to_look(_operation: &str) -> Option<&'static str> {
         None
     }
 }
 
-/// Every request of these blocks, with the call that it belongs to.
+/// Iterates over the HTTP operations in these blocks, each with the definition of its call.
 pub fn operations<C>(
     blocks: &'static [&'static Block<C>],
 ) -> impl Iterator<Item = (&'static Definition, &'static Operation)> {
@@ -222,10 +229,10 @@ pub(super) fn find_block<A: Api>(class: &str) -> Option<&'static Block<A>> {
     blocks.find(|block| block.class == class && !block.keys.is_empty())
 }
 
-/// The call of this class and function, e.g. `MachineHandle.deploy`, with the keys of the object that it is about.
+/// Finds a call by name, such as `MachineHandle.deploy`, and returns it with the key fields of its handle.
 ///
 /// # Errors
-/// [`Internal`](ErrorKind::Internal) if there is none.
+/// [`Internal`](ErrorKind::Internal) if there is no such call.
 pub fn find<A: Api>(name: &str) -> Result<(&'static [Field], &'static Entry<A>), Error> {
     let (class, function) = name.split_once('.').unwrap_or_default();
     let blocks = || A::BLOCKS.iter().filter(|block| block.class == class);
@@ -239,10 +246,10 @@ pub fn find<A: Api>(name: &str) -> Result<(&'static [Field], &'static Entry<A>),
     ))
 }
 
-/// Carries out the call of this class and function, e.g. `MachineHandle.deploy`.
+/// Runs a call by name, such as `MachineHandle.deploy`.
 ///
 /// # Errors
-/// [`InvalidInput`](ErrorKind::InvalidInput) for arguments that do not fit, and those of the call.
+/// [`InvalidInput`](ErrorKind::InvalidInput) if the arguments are invalid, or any error from the call.
 pub async fn invoke<A: Api>(client: A, name: &str, mut given: Given) -> Result<Answer, Error> {
     let (keys, entry) = find::<A>(name)?;
     let definition = &entry.definition;

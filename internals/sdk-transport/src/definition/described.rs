@@ -1,4 +1,4 @@
-//! Types, fields, records and named values, as other languages need to know them.
+//! Type metadata for the language bindings: types, fields, records and enums.
 
 use std::{collections::BTreeMap, sync::OnceLock, time::Duration};
 
@@ -9,10 +9,10 @@ use serde_json::{Map, Value};
 use super::field_names::FieldNames;
 use crate::{List, Pager, Patch, Secret, WaitOptions};
 
-/// Leads to a description. Records may hold each other, which constants cannot.
+/// A function that returns a record's metadata. Records can refer to each other, which constants cannot do.
 pub type RecordOf = fn() -> &'static Record;
 
-/// What kind of value stands in a field, an argument or an answer.
+/// The type of a field, an argument or a result.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub enum Type {
@@ -20,54 +20,54 @@ pub enum Type {
     Nothing,
     /// True or false.
     Boolean,
-    /// A whole number.
+    /// An integer.
     Integer,
-    /// A whole number of 0 or more.
+    /// A non-negative integer.
     Count,
     /// Any number.
     Number,
-    /// Text.
+    /// A string.
     Text,
-    /// The number or the name of an object.
+    /// An object's numeric ID or name.
     Key,
-    /// A moment, as text in RFC 3339.
+    /// A timestamp, as an RFC 3339 string.
     Time,
-    /// A length of time, in seconds.
+    /// A duration, in seconds.
     Duration,
-    /// Text that is never printed.
+    /// A secret string, which is never printed.
     Secret,
-    /// Names with values of which some are secret. A form takes them as JSON text.
+    /// A map in which some values are secret. In a form, it is sent as JSON text.
     Secrets,
     /// Text or bytes; sent in base64.
     Bytes,
-    /// A list that is sent as one text with commas.
+    /// A list that is sent as one comma-separated string.
     CommaList,
-    /// Anything that JSON can hold.
+    /// Any JSON value.
     Json,
-    /// How long and how often to poll; see [`WaitOptions`].
+    /// Polling options. See [`WaitOptions`].
     Wait,
-    /// A value or nothing.
+    /// An optional value.
     Optional(&'static Self),
-    /// A value to store, `null` to remove the stored one, or nothing to keep it.
+    /// A field of an update: a value sets it, `null` clears it, and omitting it keeps the current value.
     Patch(&'static Self),
     /// A list.
     List(&'static Self),
-    /// A list that also says which of its elements could not be read; see [`List`].
+    /// A list that also reports the elements that could not be decoded. See [`List`].
     Elements(&'static Self),
-    /// A list that pages by itself; see [`Pager`].
+    /// A paginated list. See [`Pager`].
     Pages(&'static Self),
-    /// Values by name.
+    /// A map with string keys.
     Map(&'static Self),
     /// An object with these fields.
     Record(RecordOf),
-    /// One of these records: the first whose text stands in the object's `type`, else the last.
+    /// One of several records, selected by the object's `type` field. The last record is the fallback.
     OneOf(&'static [(&'static str, RecordOf)]),
-    /// One of these named values.
+    /// An enum with these values.
     Choice(fn() -> &'static Choices),
 }
 
 impl Type {
-    /// The type without `Optional` and `Patch`, and whether there was one of them.
+    /// Returns the type inside any `Optional` or `Patch` wrapper, and whether there was such a wrapper.
     pub fn required(&self) -> (&Self, bool) {
         match self {
             Self::Optional(inner) | Self::Patch(inner) => (inner.required().0, true),
@@ -117,33 +117,35 @@ impl Type {
     }
 }
 
-/// Makes text of a value in a grammar of the server's own, or says what is wrong.
+/// A function that formats a value in a server-specific syntax, or returns an error message.
 pub type Written = fn(&Value) -> Result<String, String>;
 
 /// A field of a record, or an argument of a call.
 pub struct Field {
-    /// The name in every language.
+    /// The field's name in all languages.
     pub name: &'static str,
-    /// The name or place on the wire.
+    /// The field's name or path in requests and responses.
     pub wire: &'static str,
-    /// What it is, with units; Markdown.
+    /// The field's documentation, in Markdown, including units.
     pub doc: &'static str,
-    /// What it holds.
+    /// The field's type.
     pub kind: Type,
-    /// The records whose keys it takes; then it takes such objects as well. Empty if it takes no key.
+    /// The record types that this field refers to by key. The field also accepts objects of these types. Empty if it is
+    /// not a reference.
     pub of: &'static [RecordOf],
-    /// Puts text into the server's spelling before it is sent.
+    /// A function that normalizes a string to the server's spelling before it is sent.
     pub spelt: Option<fn(&str) -> String>,
-    /// How its value is written, where the server has a grammar of its own.
+    /// A function that formats the value, if the server uses a special syntax for it.
     pub written: Option<Written>,
-    /// The first version that knows it.
+    /// The first server version that supports it.
     pub since: Option<&'static str>,
-    /// The last version that knows it.
+    /// The last server version that supports it.
     pub until: Option<&'static str>,
 }
 
 impl Field {
-    /// A field of this type of which nothing else is said. Generated code says so in one call, which compiles sooner than all fields would.
+    /// Creates a field of type `T` with default metadata. Generated code calls this because it compiles faster than a
+    /// struct literal.
     pub const fn new<T: Described>(name: &'static str, doc: &'static str) -> Self {
         Self {
             name,
@@ -159,39 +161,43 @@ impl Field {
     }
 }
 
-/// What a server sends or a call takes: named fields.
+/// Metadata for a struct: a response model or the options of a call.
 pub struct Record {
-    /// The name of the type in every language.
+    /// The type's name in all languages.
     pub name: &'static str,
-    /// The Rust module that defines it, whose second part is the noun.
+    /// The Rust module that defines the type. The second path segment is the resource type.
     pub module: &'static str,
-    /// What it is; Markdown.
+    /// The type's documentation, in Markdown.
     pub doc: &'static str,
-    /// The fields in their order.
+    /// The fields, in declaration order.
     pub fields: &'static [Field],
-    /// The place of the key by which others refer to such an object.
+    /// The path of the key field that other objects use to refer to this object.
     pub key: Option<&'static str>,
-    /// The records in whose place such an object can be given, because it names the same thing: a summary, an overview.
+    /// Other record types that this object can be passed as, because it identifies the same resource. Summaries and
+    /// overviews use this.
     pub names: &'static [RecordOf],
-    /// Whether it can be given in the place of any object, because it is a mere reference.
+    /// Whether this record is a generic reference, which can be passed as any object type.
     pub names_any: bool,
-    /// Of a part that has a number within its whole: the fields with the name of the whole, and with that number. A VLAN is known by its fabric
-    /// and its tag.
+    /// For an object that is numbered within a parent: the fields that hold the parent's name and that number.
+    ///
+    /// For example, a VLAN is identified by its fabric and its VLAN tag.
     pub tag: Option<(&'static str, &'static str)>,
-    /// The field that is meant where a server sends text in the object's place.
+    /// The field to fill if the server sends a string instead of the object.
     pub text: Option<&'static str>,
-    /// Other names under which people look for a field, each with its place, such as `status/state`.
+    /// Field aliases, each with the path that it refers to, such as `status/state`.
     pub also: &'static [(&'static str, &'static str)],
-    /// How it is sent, if it is what a call takes.
+    /// How the record is sent, if it is the options struct of a call.
     pub input: Option<Input>,
-    /// Each name that a server may use for a field.
+    /// A lookup table of every name that a server may use for the fields.
     #[doc(hidden)]
     pub places: OnceLock<FieldNames>,
 }
 
 impl Record {
-    /// The other names of fields in Python and JavaScript, with their places: those in [`also`](Self::also), `type` where the server calls a field so, and
-    /// `name` and `uid` of the object's metadata.
+    /// Returns the field aliases for Python and JavaScript, each with its path.
+    ///
+    /// They are the aliases in [`also`](Self::also), `type` if the server uses that field name, and `name` and `uid`
+    /// from the object's metadata.
     pub fn other_names(&self) -> Vec<(&'static str, &'static str)> {
         let typed = self.fields.iter().find(|field| field.wire == "type");
         let of_metadata = [("name", "metadata/name"), ("uid", "metadata/uid")];
@@ -204,7 +210,7 @@ impl Record {
         names
     }
 
-    /// The field at a place such as `metadata/name`, if all that lies above it is always there.
+    /// Returns the field at a path such as `metadata/name`, provided that none of its parents is optional.
     pub fn field_at(&self, place: &str) -> Option<&'static Field> {
         let (name, rest) = place.split_once('/').unwrap_or((place, ""));
         let field = self.fields.iter().find(|field| field.name == name)?;
@@ -215,26 +221,28 @@ impl Record {
         }
     }
 
-    /// The index of the field that a server means by a name: its place on the wire, or its own name in either case.
+    /// Returns the index of the field with this name. Accepts the wire name, or the field's own name in snake_case or
+    /// camelCase.
     pub fn place(&self, name: &str) -> Option<usize> {
         let names = self.places.get_or_init(|| FieldNames::of(self.fields));
         names.index(name)
     }
 }
 
-/// How the options of a call are sent.
+/// Describes how the options of a call are sent.
 pub struct Input {
-    /// Whether it selects objects. Then nothing may stand in place of a value by mistake: `null` and empty text are refused.
+    /// Whether the options are a filter. A filter rejects `null` and empty strings, so that a missing value cannot
+    /// match everything.
     pub filter: bool,
-    /// Completes the body, or says what is wrong.
+    /// A function that finalizes the request body, or reports invalid options.
     pub finish: Option<Finish>,
 }
 
-/// Completes the body of a request that was made of these options, or says what is wrong with them.
+/// A function that finalizes the request body built from the options, or reports why the options are invalid.
 pub type Finish =
     fn(given: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem>;
 
-/// What is wrong with options, and at which of their fields.
+/// A validation error for one field of a call's options.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     pub(crate) field: String,
@@ -242,7 +250,7 @@ pub struct Problem {
 }
 
 impl Problem {
-    /// A sentence that begins with the field: `size` `is missing`.
+    /// Creates a problem from a field name and the rest of the sentence, such as `size` and `is missing`.
     pub fn new(field: impl Into<String>, what: impl Into<String>) -> Self {
         Self {
             field: field.into(),
@@ -251,38 +259,38 @@ impl Problem {
     }
 }
 
-/// A type with a fixed set of names.
+/// Metadata for an enum.
 pub struct Choices {
-    /// The name of the type in every language.
+    /// The type's name in all languages.
     pub name: &'static str,
     /// The Rust module that defines it.
     pub module: &'static str,
-    /// What it is; Markdown.
+    /// The type's documentation, in Markdown.
     pub doc: &'static str,
-    /// The values.
+    /// The enum's values.
     pub values: &'static [Choice],
-    /// What `null` means where there is always a value.
+    /// The value to use if the server sends `null` for a required field.
     pub default: Option<&'static str>,
     /// Whether requests carry the number rather than the name.
     pub sends_number: bool,
 }
 
-/// One named value.
+/// One value of an enum.
 pub struct Choice {
-    /// The name of its constant, e.g. `FailedTesting`.
+    /// The name of the value's constant, such as `FailedTesting`.
     pub constant: &'static str,
-    /// The name on the wire.
+    /// The value's name in requests and responses.
     pub name: &'static str,
-    /// What people see; it is the value in every language.
+    /// The display label, which is also the value that all languages use.
     pub label: &'static str,
-    /// The number on the wire, if there is one.
+    /// The value's number in requests and responses, if it has one.
     pub number: Option<i64>,
-    /// What it means.
+    /// The value's documentation.
     pub doc: &'static str,
 }
 
 impl Choices {
-    /// The value of this name or label. Case does not matter, nor `_`, `-` or a space between words.
+    /// Finds a value by name or label, ignoring case and the separators `_`, `-` and space.
     pub fn find(&self, name: &str) -> Option<&'static Choice> {
         let letters = |text: &str| {
             text.chars()
@@ -298,7 +306,7 @@ impl Choices {
             .find(|value| letters(value.name) == wanted || letters(value.label) == wanted)
     }
 
-    /// The value of this number.
+    /// Finds a value by number.
     pub fn numbered(&self, number: i64) -> Option<&'static Choice> {
         self.values
             .iter()
@@ -306,23 +314,23 @@ impl Choices {
     }
 }
 
-/// A type that stands in a model, an argument or an answer.
+/// A type that can be used in a model, an argument or a result.
 pub trait Described {
-    /// What other languages need to know of it.
+    /// The type's metadata for the language bindings.
     const TYPE: Type;
 }
 
-/// The number or the name of an object, where a server takes either.
+/// An object's numeric ID or name, for parameters that accept either.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Key(String);
 
 impl Key {
-    /// As it stands in a request.
+    /// Returns the key as it is sent in a request.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// The number, if it is one.
+    /// Returns the numeric ID, or `None` if the key is a name.
     pub fn number(&self) -> Option<i64> {
         self.0.parse().ok()
     }
@@ -350,9 +358,9 @@ impl<'de> Deserialize<'de> for Key {
     }
 }
 
-/// A struct that is described.
+/// A struct that has [`Record`] metadata.
 pub trait Recorded {
-    /// Its description.
+    /// Returns the struct's metadata.
     fn record() -> &'static Record;
 }
 

@@ -1,10 +1,10 @@
-//! Which field of a record a server means by a name. A long list asks that some million times.
+//! Fast lookup of a record's fields by name. Decoding a long list does millions of these lookups.
 
 use std::borrow::Cow;
 
 use super::Field;
 
-/// Each name that a server may use for a field, with the field's index: a hash table that is at most a quarter full.
+/// A hash table from each name that a server may use for a field to the field's index. It is at most a quarter full.
 pub struct FieldNames(Vec<Option<(Cow<'static, str>, usize)>>);
 
 impl FieldNames {

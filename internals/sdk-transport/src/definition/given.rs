@@ -1,4 +1,4 @@
-//! What a caller gives: values by name, the same from Rust's types as from any other language.
+//! The untyped arguments of a call, which Rust and the language bindings pass in the same form.
 
 use std::{collections::BTreeMap, fmt, sync::Arc, time::Duration};
 
@@ -9,18 +9,18 @@ use serde_json::{Map, Value, json};
 use super::{Record, model::Set};
 use crate::{Error, Patch, Secret, WaitOptions, WaitProgress};
 
-/// Is called after each poll of a waiter.
+/// A callback that runs after each poll of a wait.
 pub type Progress = Arc<dyn Fn(&WaitProgress) + Send + Sync>;
 
-/// The arguments of one call by name, those of its options among them.
+/// The arguments of one call, keyed by name, including the fields of its options.
 #[derive(Clone, Default)]
 pub struct Given {
     values: Map<String, Value>,
-    /// Is called after each poll, if the call waits.
+    /// The callback to run after each poll, if the call waits.
     pub progress: Option<Progress>,
-    /// The page to ask for, if the call answers pages.
+    /// The token of the page to fetch, if the call is paginated.
     pub page: Option<String>,
-    /// What a client adds to the query by itself.
+    /// Extra query parameters that the client adds.
     pub query: Vec<(String, String)>,
 }
 
@@ -41,17 +41,17 @@ impl From<Map<String, Value>> for Given {
 }
 
 impl Given {
-    /// Nothing.
+    /// Creates an empty set of arguments.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Adds an argument; options add their fields.
+    /// Adds an argument. An options struct adds each of its fields.
     pub fn put<T: Give + ?Sized>(&mut self, name: &str, value: &T) {
         value.give_as(name, self);
     }
 
-    /// Adds a field of options; options within options stay one value.
+    /// Adds one field of an options struct. Nested options are stored as a single value.
     pub fn put_field<T: Give>(&mut self, name: &str, value: &T) {
         if let Some(value) = value.give() {
             self.values.insert(name.to_owned(), value);
@@ -65,17 +65,17 @@ impl Given {
         }
     }
 
-    /// One value, if it is text.
+    /// Returns the named argument if it is a string.
     pub fn text(&self, name: &str) -> Option<&str> {
         self.values.get(name)?.as_str()
     }
 
-    /// Takes one value out.
+    /// Removes and returns the named argument.
     pub fn remove(&mut self, name: &str) -> Option<Value> {
         self.values.remove(name)
     }
 
-    /// The values.
+    /// Returns all arguments, keyed by name.
     pub fn values(&self) -> &Map<String, Value> {
         &self.values
     }
@@ -84,7 +84,7 @@ impl Given {
         &mut self.values
     }
 
-    /// All values as one object.
+    /// Converts the arguments to one JSON object.
     pub fn into_value(self) -> Value {
         Value::Object(self.values)
     }
@@ -94,12 +94,12 @@ impl Given {
     }
 }
 
-/// A Rust value that can be given. Secrets stand in clear here, and nowhere else.
+/// A Rust value that can be passed as a call argument. This is the only conversion that exposes secrets in plain text.
 pub trait Give {
-    /// The value; `None` if nothing is said.
+    /// Converts the value to JSON, or returns `None` if the value is unset.
     fn give(&self) -> Option<Value>;
 
-    /// Gives it under this name.
+    /// Adds the value to the arguments under this name.
     fn give_as(&self, name: &str, given: &mut Given) {
         if let Some(value) = self.give() {
             given.values.insert(name.to_owned(), value);
@@ -214,35 +214,35 @@ impl<T: Give> Give for BTreeMap<String, T> {
     }
 }
 
-/// A Rust value that is made of what was given, for calls with a body of their own.
+/// A Rust value that can be parsed from the untyped arguments of a hand-written call.
 pub trait Taken: Sized {
-    /// The value.
+    /// Parses the value from JSON.
     ///
     /// # Errors
-    /// What makes no sense for the type.
+    /// Fails if the JSON is not valid for the type.
     fn taken(value: Value) -> Result<Self, serde_json::Error>;
 
-    /// The argument of this name.
+    /// Removes and parses the named argument.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) names it.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the argument's name, if the argument is invalid.
     fn take(given: &mut Given, name: &str) -> Result<Self, Error> {
         let value = given.remove(name).unwrap_or_default();
         Self::taken(value).map_err(|error| Error::invalid_input(format!("`{name}`: {error}")))
     }
 }
 
-/// Sets a field of options.
+/// Parses a JSON value into a field of an options struct.
 ///
 /// # Errors
-/// What makes no sense for the field.
+/// Fails if the value is not valid for the field.
 #[doc(hidden)]
 pub fn take_field<T: Taken>(field: &mut T, value: Value) -> Result<bool, serde_json::Error> {
     *field = T::taken(value)?;
     Ok(true)
 }
 
-/// Makes types with `Deserialize` arguments of calls with a body.
+/// Implements `Taken` for types that implement `Deserialize`, so that hand-written calls can accept them.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! taken {
@@ -258,7 +258,7 @@ macro_rules! taken {
 
 taken!(bool, u16, i32, i64, u32, u64, f64, String, Value, Map<String, Value>, Secret, Timestamp, super::Key);
 
-/// The same for options, whose fields stand beside the call's other arguments.
+/// Implements `Taken` for options structs, whose fields are passed alongside the call's other arguments.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! taken_options {
@@ -284,7 +284,7 @@ macro_rules! taken_options {
     };
 }
 
-/// Options out of their fields.
+/// Builds an options struct from the arguments that match its fields.
 #[doc(hidden)]
 pub fn take_options<T: super::Options>(given: &mut Given) -> Result<T, Error> {
     let mut options = T::default();
@@ -366,9 +366,9 @@ impl Taken for WaitOptions {
     }
 }
 
-/// What a setter of a list takes: one element or several.
+/// Lets the setter of a list field accept either one element or several.
 pub trait IntoMany<T> {
-    /// The elements.
+    /// Converts the value to a list of elements.
     fn into_many(self) -> Vec<T>;
 }
 

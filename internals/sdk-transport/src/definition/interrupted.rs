@@ -1,10 +1,12 @@
-//! The message for a caller who ended a call before it answered.
+//! Builds the error for a call that was interrupted before it returned.
 
 use super::block::{Api, find};
 use crate::{ChangeLog, Error};
 
-/// Ends the call of this class and function, e.g. `Machines.allocate`, and says what it may have left and where to look.
-/// `None` if it has changed nothing. `changes` is the log of this call alone.
+/// Interrupts the named call, such as `Machines.allocate`, and returns an error that says what it may have changed and
+/// how to check.
+///
+/// Returns `None` if the call changed nothing. `changes` must be the log of this call only.
 pub fn interrupted<A: Api>(name: &str, changes: &ChangeLog) -> Option<Error> {
     let operation = match find::<A>(name) {
         Ok((_, entry)) => entry.definition.name,

@@ -1,8 +1,8 @@
-//! What a client can do, as values.
+//! Metadata that describes a client's calls and models.
 //!
-//! The attributes [`model`], [`options`], [`open_enum`] and [`calls`] make a [`Block`] of each set of calls. From it follow
-//! the requests ([`Definition::request`]), the answers of languages without Rust's types ([`normal`]), their classes and
-//! documentation, and the tables that tests go through.
+//! The attributes [`model`], [`options`], [`open_enum`] and [`calls`] generate a [`Block`] for each set of calls. The
+//! metadata is used to build requests ([`Definition::request`]) and to normalize responses for the language bindings
+//! ([`normal`]). It is also used to generate the bindings' classes, their documentation and the test tables.
 
 mod answer;
 mod block;

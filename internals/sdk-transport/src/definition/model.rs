@@ -1,4 +1,4 @@
-//! Writing what servers have sent, and reading what calls take.
+//! Serializes response models, and deserializes call options.
 
 use std::{borrow::Cow, fmt};
 
@@ -12,44 +12,44 @@ use serde_json::{Map, Value};
 use super::{Choices, Record, Recorded};
 use crate::input;
 
-/// Fields without a name in this version.
+/// Response fields that this version does not recognize.
 pub type Extra = Map<String, Value>;
 
-/// What a server sends.
+/// A response model.
 pub trait Model: Recorded + Default {
-    /// Writes the fields under the names that they have in every language.
+    /// Serializes the fields under the names that all languages use.
     ///
     /// # Errors
-    /// Those of the serializer.
+    /// Any error from the serializer.
     fn write<S: SerializeMap>(&self, to: &mut S) -> Result<(), S::Error>;
 
-    /// The fields without a name.
+    /// Returns the response fields that this version does not recognize.
     fn extra(&self) -> &Extra;
 }
 
-/// Writes fields one after another, until one fails.
+/// Serializes fields in sequence, and stops at the first error.
 pub struct WriteFields<'t, S: SerializeMap> {
     to: &'t mut S,
     failed: Option<S::Error>,
 }
 
 impl<'t, S: SerializeMap> WriteFields<'t, S> {
-    /// Into this object.
+    /// Creates a writer that adds fields to the given map.
     pub fn new(to: &'t mut S) -> Self {
         Self { to, failed: None }
     }
 
-    /// The next field.
+    /// Writes one field, unless an earlier field failed.
     pub fn put<T: Serialize>(&mut self, name: &'static str, value: &T) {
         if self.failed.is_none() {
             self.failed = self.to.serialize_entry(name, value).err();
         }
     }
 
-    /// The end.
+    /// Finishes writing the fields.
     ///
     /// # Errors
-    /// That of the first field that failed.
+    /// The error of the first field that failed.
     pub fn end(self) -> Result<(), S::Error> {
         self.failed.map_or(Ok(()), Err)
     }
@@ -85,10 +85,10 @@ pub(super) fn only(field: &str, text: &str) -> Value {
     Value::Object(Map::from_iter([(field.to_owned(), text.into())]))
 }
 
-/// Writes a model as an object.
+/// Serializes a model as an object.
 ///
 /// # Errors
-/// Those of the serializer.
+/// Any error from the serializer.
 pub fn write_model<S: Serializer, T: Model>(model: &T, to: S) -> Result<S::Ok, S::Error> {
     let mut map = to.serialize_map(None)?;
     model.write(&mut map)?;
@@ -98,22 +98,23 @@ pub fn write_model<S: Serializer, T: Model>(model: &T, to: S) -> Result<S::Ok, S
     map.end()
 }
 
-/// What a call takes.
+/// The options struct of a call.
 pub trait Options: Recorded + Default {
-    /// Reads the field of this name; false if there is none.
+    /// Sets the named field from JSON. Returns false if there is no such field.
     ///
     /// # Errors
-    /// What makes no sense for the field.
+    /// Fails if the value is not valid for the field.
     fn set(&mut self, name: &str, value: Value) -> Result<bool, serde_json::Error>;
 }
 
 /// Sets a field of options by its name; false if there is none.
 pub(super) type Set<'a> = &'a mut dyn FnMut(&str, Value) -> Result<bool, serde_json::Error>;
 
-/// Reads options from an object; an unknown name is an error that lists the known ones.
+/// Deserializes an options struct from an object.
 ///
 /// # Errors
-/// What is no object, what has no such name, and what makes no sense for a field.
+/// Fails if the input is not an object, a value is invalid, or a field is unknown. The error for an unknown field lists
+/// the valid names.
 pub fn read_options<'de, D: Deserializer<'de>, T: Options>(from: D) -> Result<T, D::Error> {
     let mut options = T::default();
     let fields = Map::deserialize(from)?;
@@ -140,10 +141,10 @@ fn unknown(name: &str, known: &[&str]) -> String {
     format!("{}; {}", error.message(), error.hint().unwrap_or_default())
 }
 
-/// Reads the number of a named value from itself, its name or its label.
+/// Deserializes an enum's number from the number, the name or the label.
 ///
 /// # Errors
-/// A name that is not known.
+/// Fails if the name is unknown.
 pub fn read_number<'de, D: Deserializer<'de>>(choices: &Choices, from: D) -> Result<i64, D::Error> {
     match Value::deserialize(from)? {
         Value::String(name) => match choices.find(&name).and_then(|choice| choice.number) {
@@ -159,10 +160,10 @@ pub fn read_number<'de, D: Deserializer<'de>>(choices: &Choices, from: D) -> Res
     }
 }
 
-/// Reads the name of a value.
+/// Deserializes the name of an enum value.
 ///
 /// # Errors
-/// What is no text.
+/// Fails if the input is not a string.
 pub fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<Cow<'de, str>, D::Error> {
     Name::deserialize(from).map(|Name(name)| name)
 }

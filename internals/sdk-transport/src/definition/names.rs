@@ -1,9 +1,10 @@
-//! Names in the place of keys: `node02` where a system id is wanted, `edge-lab` where a uid is.
+//! Resolves names to keys, such as `node02` to a system ID or `edge-lab` to a UID.
 //!
-//! A text is taken for a key first, and looked up among the names that there are after the server has found nothing. Before the call is sent, only
-//! those are looked up that the server could not take or would pass over: text for a number, and elements of lists.
+//! A string is first sent as a key. If the server finds nothing, the string is looked up as a name. Two cases are
+//! resolved before the request: a string where the server needs a number, and list elements, which the server would
+//! silently ignore.
 //!
-//! A part with a [tag](Record::tag), such as a VLAN, is also known by that number: `10`, or `fabric-1/10`.
+//! An object with a [tag](Record::tag), such as a VLAN, can also be identified by that number: `10`, or `fabric-1/10`.
 
 use std::{
     borrow::Cow,
@@ -43,7 +44,8 @@ const NAMES: [&str; 6] = [
 /// Keys by the type and the name of their objects.
 type Keys = BTreeMap<(String, String), Value>;
 
-/// What the names given to a handle have led to: the handle stays with that object, whatever is called so later.
+/// A handle's cache of resolved names. The handle keeps referring to the same object, even if another object takes the
+/// name later.
 #[derive(Clone, Debug, Default)]
 pub struct Remembered(Option<Arc<Mutex<Keys>>>);
 
@@ -53,7 +55,7 @@ impl Remembered {
         Self(None)
     }
 
-    /// The memory of a new handle. A client by itself remembers nothing.
+    /// Creates an empty cache for a new handle. The client itself does not cache names.
     #[must_use]
     pub fn of_handle() -> Self {
         Self(Some(Arc::default()))
@@ -66,12 +68,12 @@ impl Remembered {
             .unwrap_or_else(PoisonError::into_inner)))
     }
 
-    /// The key of the object that had this name when it was first asked for.
+    /// Returns the key that this name first resolved to.
     pub fn key(&self, kind: &str, name: &str) -> Option<Value> {
         self.with(|keys| keys.get(&(kind.to_owned(), name.to_owned())).cloned())?
     }
 
-    /// Keeps the key, unless the name has led to another one before.
+    /// Caches the key for a name, unless the name is already cached.
     pub fn remember(&self, kind: &str, name: &str, key: Value) {
         self.with(|keys| {
             keys.entry((kind.to_owned(), name.to_owned()))
@@ -83,18 +85,18 @@ impl Remembered {
 /// An object that was found by its name.
 #[derive(Clone, Debug)]
 pub struct Named {
-    /// The name that was asked for.
+    /// The name that was looked up.
     pub name: String,
-    /// The key.
+    /// The object's key, such as its system ID or UID.
     pub key: Value,
-    /// What to give in place of the name, if others have it, too.
+    /// An unambiguous identifier to suggest if several objects have this name.
     pub exact: String,
 }
 
-/// What [`Api::look_up`] answers.
+/// The future that [`Api::look_up`] returns.
 pub type LookUp<'a> = Pin<Box<dyn Future<Output = Result<Vec<Named>, Error>> + Send + 'a>>;
 
-/// A name that nothing has.
+/// A name that does not match any object.
 pub struct Unknown {
     field: &'static Field,
     name: String,
@@ -111,12 +113,15 @@ enum When<'a> {
     Missing(&'a Error),
 }
 
-/// Puts keys in the place of those names that the server does not take for keys it does not know, and of those that the handle remembers.
-/// Answers the names that nothing has: they are sent as they are.
+/// Replaces names with keys in the arguments that must be resolved before the request is sent.
+///
+/// These are the names that the server would not report as unknown, and the names that the handle has cached. Returns
+/// the names that match no object; they are sent unchanged.
 ///
 /// # Errors
-/// [`NotFound`](ErrorKind::NotFound) for a name that nothing has where only a number can be sent,
-/// [`InvalidInput`](ErrorKind::InvalidInput) for a name that several objects have, and those of the look-up.
+/// - [`NotFound`](ErrorKind::NotFound) if a name matches no object and the server accepts only a numeric ID.
+/// - [`InvalidInput`](ErrorKind::InvalidInput) if a name matches several objects.
+/// - Any error from the lookup.
 pub async fn resolve<A: Api>(
     client: &A,
     definition: &'static Definition,
@@ -242,7 +247,7 @@ fn refuse_other<A: Api>(
         .with_hint(format!("to delete that, give `{}`", text(key))))
 }
 
-/// A call whose names are looked up where the server finds nothing.
+/// A call whose arguments are resolved as names if the server does not find them as keys.
 pub struct Asked {
     definition: &'static Definition,
     given: Option<Given>,
@@ -252,10 +257,10 @@ pub struct Asked {
 }
 
 impl Asked {
-    /// A call that has not been sent.
+    /// Prepares a call, and resolves the names that must be resolved before it is sent.
     ///
     /// # Errors
-    /// As [`resolve`].
+    /// The same errors as [`resolve`].
     pub async fn new<A: Api>(
         client: &A,
         definition: &'static Definition,
@@ -284,15 +289,16 @@ impl Asked {
         })
     }
 
-    /// What is to be sent.
+    /// Takes the arguments for the next request.
     pub fn take(&mut self) -> Given {
         self.given.take().unwrap_or_default()
     }
 
-    /// Whether to send the call once more, with keys in the place of names.
+    /// Resolves names after the server found nothing, and returns whether to send the call again with the keys.
     ///
     /// # Errors
-    /// As [`resolve`], and [`InvalidInput`](ErrorKind::InvalidInput) for a deletion that could hit another object.
+    /// The same errors as [`resolve`], and [`InvalidInput`](ErrorKind::InvalidInput) if a deletion could affect the
+    /// wrong object.
     pub async fn is_named<A: Api, T>(
         &mut self,
         client: &A,
@@ -326,7 +332,7 @@ impl Asked {
         }
     }
 
-    /// The error, with the names that there are if it is about one that nothing has, the most similar first.
+    /// Adds the existing names, most similar first, to an error about a name that matches no object.
     pub async fn explained<A: Api>(&self, client: &A, error: Error) -> Error {
         let fields = error.fields();
         let is_meant = |unknown: &&Unknown| match is_no_choice(&error) {
@@ -551,7 +557,7 @@ async fn find<A: Api>(
     Ok(found)
 }
 
-/// The refusal of a name that several objects have, with what to give instead.
+/// Builds the error for a name that matches several objects. The error lists unambiguous alternatives.
 pub fn ambiguous<'a>(kind: &str, name: &str, exact: impl Iterator<Item = &'a str>) -> Error {
     let exact: Vec<&str> = exact.collect();
     Error::invalid_input(format!("more than one {kind} is called `{name}`"))
@@ -584,10 +590,11 @@ async fn among_all<A: Api>(
     Ok(found)
 }
 
-/// The objects that can be given in the place of this record's key, as far as one request lists them; `given` are the keys that say where they are.
+/// Lists the objects that are valid for this record's key, limited to one request. `given` holds the keys of their
+/// parents.
 ///
 /// # Errors
-/// Those of the call that lists them.
+/// Any error from the list call.
 pub async fn some_of<A: Api>(
     client: &A,
     record: &'static Record,
@@ -596,7 +603,7 @@ pub async fn some_of<A: Api>(
     listed(client, record, given, Pages::First).await
 }
 
-/// The name by which people know an object.
+/// Returns the human-readable name of an object.
 pub fn name_of(object: &Value) -> Option<&str> {
     names_of(object).next()
 }

@@ -1,9 +1,11 @@
-//! Answers for callers without Rust's types: put into one form by their description.
+//! Normalizes JSON responses for the language bindings, using the type metadata.
 //!
-//! The text that comes out is what serde would write of the typed value: every field is there under its name in every
-//! language, `null` is empty where there is always something, whole numbers are whole, named values have the name that
-//! people see. Callers need to know no more than JSON. In the elements of a list, what is long stands last: whoever looks for a name need not read
-//! all of a machine.
+//! The output equals what serde would produce from the typed value, so callers only need a JSON parser:
+//!
+//! - Every field is present, under the name that all languages use.
+//! - `null` in a required field becomes an empty value.
+//! - Integers have no fraction, and enum values use their display label.
+//! - In list elements, long fields come last, so that reading a name does not scan a whole machine.
 
 use std::fmt;
 
@@ -27,11 +29,13 @@ pub(super) fn whole(value: f64) -> Option<i64> {
     (value.fract() == 0.0 && value.abs() < 9.0e15).then_some(value as i64)
 }
 
-/// Puts an answer into the form that its type describes. Secrets in it are masked; an answer that is one stands in clear: the other side
-/// hides it again.
+/// Normalizes a JSON response according to its type.
+///
+/// Secret fields are masked. If the whole response is a secret, it stays in plain text and the language binding wraps
+/// it.
 ///
 /// # Errors
-/// [`Decode`](crate::ErrorKind::Decode) names the place that cannot be read.
+/// [`Decode`](crate::ErrorKind::Decode), with the path of the invalid value.
 pub fn normal(kind: &Type, text: &[u8]) -> Result<String, Error> {
     let kind = match kind {
         Type::Secret => &Type::Text,
@@ -41,10 +45,10 @@ pub fn normal(kind: &Type, text: &[u8]) -> Result<String, Error> {
     write(kind, text, false).map_err(|error| lenient::unreadable_body(text, error))
 }
 
-/// The same for element `index` of a list that stands at `path` in the answer.
+/// Like [`normal()`], for element `index` of the list at `path` in the response.
 ///
 /// # Errors
-/// [`Decode`](crate::ErrorKind::Decode), with the element's own place.
+/// [`Decode`](crate::ErrorKind::Decode), with the element's path.
 pub fn normal_element(
     kind: &Type,
     path: &str,
@@ -70,10 +74,10 @@ fn write(kind: &Type, text: &[u8], long_last: bool) -> Result<String, serde_json
     String::from_utf8(out).map_err(|_| de::Error::custom("no UTF-8"))
 }
 
-/// The part of a JSON text at `a/b/c`; `None` if there is none.
+/// Returns the part of a JSON text at a path such as `a/b/c`, or `None` if the path does not exist.
 ///
 /// # Errors
-/// [`Decode`](crate::ErrorKind::Decode) for what is no JSON.
+/// [`Decode`](crate::ErrorKind::Decode) if the text is not JSON.
 pub fn part<'a>(text: &'a [u8], path: &str) -> Result<Option<&'a [u8]>, Error> {
     let mut found = text;
     for name in path.split('/').filter(|name| !name.is_empty()) {
@@ -388,7 +392,7 @@ fn separate(out: &mut Vec<u8>, start: usize) {
     }
 }
 
-/// What stands where the server says nothing.
+/// Writes the default JSON value of a type, for fields that the server omitted.
 pub fn defaults(kind: &Type, out: &mut Vec<u8>) {
     match kind {
         Type::Boolean => out.extend_from_slice(b"false"),

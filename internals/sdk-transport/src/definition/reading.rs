@@ -1,6 +1,8 @@
-//! Reading what servers really send into a [`Slot`]: `null` for empty, `42.0` or `"42"` for a whole number.
+//! Leniently decodes responses into a [`Slot`], accepting `null` for an empty value and `42.0` or `"42"` for an
+//! integer.
 //!
-//! Nothing here depends on the type that is read. With code of its own for each model, the client of Palette would be more than twice as large.
+//! This code is not generic over the model type. Separate code for each model would more than double the size of the
+//! Palette client.
 
 use std::fmt;
 
@@ -19,18 +21,18 @@ use super::{
 };
 use crate::{Error, lenient};
 
-/// Reads a JSON body.
+/// Decodes a JSON response body into a slot.
 ///
 /// # Errors
-/// [`Decode`](crate::ErrorKind::Decode) names the JSON path.
+/// [`Decode`](crate::ErrorKind::Decode), with the JSON path of the invalid value.
 pub fn read_answer(body: &[u8], slot: Slot<'_>) -> Result<(), Error> {
     read_text(body, slot).map_err(|error| lenient::unreadable_body(body, error))
 }
 
-/// Reads element `index` of a list that stands at `path` in the answer.
+/// Decodes element `index` of the list at `path` in the response.
 ///
 /// # Errors
-/// [`Decode`](crate::ErrorKind::Decode), with the element's own path.
+/// [`Decode`](crate::ErrorKind::Decode), with the element's path.
 pub fn read_element<T: Readable>(path: &str, index: usize, text: &[u8]) -> Result<T, Error> {
     fn fill(path: &str, index: usize, text: &[u8], slot: Slot<'_>) -> Result<(), Error> {
         read_text(text, Present(slot))
@@ -41,10 +43,10 @@ pub fn read_element<T: Readable>(path: &str, index: usize, text: &[u8]) -> Resul
     Ok(element)
 }
 
-/// Reads a model from an object.
+/// Deserializes a model from an object.
 ///
 /// # Errors
-/// What is no object, and what makes no sense for a field.
+/// Fails if the input is not an object, or a field has an invalid value.
 pub fn read_model<'de, D: Deserializer<'de>, T: Readable>(from: D) -> Result<T, D::Error> {
     let mut model = T::blank();
     Present(model.slot()).deserialize(from)?;

@@ -1,7 +1,7 @@
-//! Objects in the place of their keys: what kind of object was given, what kind is expected, and which of its keys is meant.
+//! Lets callers pass an object instead of its key. Checks the object's type and selects the right key.
 //!
-//! The other languages mark each object that a server sent with its kinds, under [`KIND`]. An object without the mark, such as
-//! `{"name": "default"}`, is taken by the fields that it has.
+//! The language bindings tag each response object with its types, in the [`KIND`] field. An untagged object, such as
+//! `{"name": "default"}`, is matched by its fields.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{Error, ErrorKind};
 
-/// The field under which an object carries its [kinds](Record::kinds).
+/// The name of the field that holds an object's [type tags](Record::kinds).
 pub const KIND: &str = "$palette_maas_kind";
 
 /// The kind of an object that refers to any other, such as `{"uid": …, "name": …}`.
@@ -27,9 +27,10 @@ impl Record {
         format!("{api}::{}", self.name)
     }
 
-    /// What such an object is, itself first, then the other kinds in whose place it can be given.
+    /// Returns the record's type tags: its own type first, then the other types that it can be passed as.
     ///
-    /// Names with an underscore are keys that say by themselves what they name: whatever has a `system_id` names a node.
+    /// A tag with an underscore is a key that implies a type. For example, any object with a `system_id` refers to a
+    /// node.
     pub fn kinds(&self) -> Vec<String> {
         let mut kinds = vec![self.full_name()];
         if self.names_any {
@@ -60,12 +61,12 @@ impl Record {
         })
     }
 
-    /// Whether an object of the other record can be given where the key of one of this record is wanted.
+    /// Returns whether an object of type `other` can be passed where this record's key is expected.
     pub fn takes(&self, other: &Self) -> bool {
         self.is_named_by(other.kinds().iter().map(String::as_str))
     }
 
-    /// The place of the key that a field of this type takes.
+    /// Returns the path of the key to use for a field of the given type.
     pub fn key_for(&self, kind: &Type) -> &'static str {
         match kind.element() {
             Type::Key => self.tag.map_or("id", |(_, number)| number),
@@ -184,7 +185,7 @@ fn refer_within(kind: &Type, value: Value, place: &Place<'_>) -> Result<Value, E
     }
 }
 
-/// The value as it was before objects were marked.
+/// Removes the type tags from the objects in a value.
 pub fn unmarked(value: Value) -> Value {
     match value {
         Value::Object(mut object) => {
@@ -201,10 +202,10 @@ pub fn unmarked(value: Value) -> Value {
     }
 }
 
-/// The key that names the one object of a class of calls, e.g. `MachineHandle` and `system_id`, out of what was given for it.
+/// Extracts a handle's key, such as the `system_id` of a `MachineHandle`, from a key or an object.
 ///
 /// # Errors
-/// As for an argument of a call: an object of another kind, one without such a key, and what is no key at all.
+/// Fails if the value is an object of the wrong type, an object without that key, or not a valid key.
 pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Error> {
     let field = find_block::<A>(class)
         .and_then(|block| block.keys.iter().find(|key| key.name == name))
@@ -227,11 +228,14 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
     })
 }
 
-/// What each call answers and what stands in the fields of that, for languages whose objects do not know what they are.
+/// Returns the type metadata of all responses, for languages that represent them as plain objects.
 ///
-/// `records` has the [kinds](Record::kinds) of each record and the records in its fields; `answers` the record of each call, e.g. of
-/// `Machines.get`. Where it depends on the object's `type`, there is an object of records by that, with the others under an empty name.
-/// `also` of a record has the [other names of its fields](Record::other_names).
+/// - `records` has each record's [type tags](Record::kinds), the record types of its fields, and its [field
+///   aliases](Record::other_names) under `also`.
+/// - `answers` has the record type that each call returns, keyed by names such as `Machines.get`.
+///
+/// If the record type depends on the object's `type` field, the value is a map from `type` to record. The empty key is
+/// the fallback.
 pub fn kinds<A: Api>() -> Value {
     let (mut answers, mut records) = (BTreeMap::new(), BTreeMap::new());
     let mut open = Vec::new();

@@ -1,4 +1,4 @@
-//! From a definition and what was given to a request.
+//! Builds a request from a call's definition and arguments.
 
 use std::{borrow::Cow, fmt};
 
@@ -25,20 +25,20 @@ const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'@');
 const SEGMENTS: &AsciiSet = &SEGMENT.remove(b'/');
 
-/// What a call sends, before it meets the server's address and the API's way of writing it.
+/// The contents of a request, before the base URL and the API's encoding are applied.
 #[derive(Clone, Default)]
 pub struct Request {
-    /// The path, escaped.
+    /// The percent-encoded path.
     pub path: String,
-    /// The query without `op`.
+    /// The query parameters, excluding `op`.
     pub query: Vec<(String, String)>,
-    /// The body's values at their places; `None` if the call sends no body.
+    /// The fields of the request body, or `None` if the call sends no body.
     pub body: Option<Map<String, Value>>,
-    /// Bytes with their fields' names; `None` if the call sends them in base64.
+    /// The binary arguments with their field names, or `None` if the call sends them as base64.
     pub files: Option<Vec<(&'static str, Vec<u8>)>>,
-    /// Passwords and the like, which an answer may repeat.
+    /// Secrets in the request, such as passwords, which must be redacted if a response echoes them.
     pub secrets: Vec<Secret>,
-    /// What only the answer to this call may repeat, however large.
+    /// A potentially large secret that is redacted only from the response to this call.
     pub confidential: Option<Secret>,
 }
 
@@ -88,11 +88,12 @@ pub(super) fn in_words(value: &Value) -> Cow<'_, str> {
 }
 
 impl Definition {
-    /// The request for these arguments; `None` if one of them is an empty list that lets nothing through, so that the answer
-    /// is known without asking.
+    /// Builds the request for these arguments.
+    ///
+    /// Returns `None` if a filter is an empty list. Such a filter matches nothing, so no request is needed.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) names the argument that is unknown, missing or malformed.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the name of the unknown, missing or malformed argument.
     pub fn request(&self, operation: &Operation, given: Given) -> Result<Option<Request>, Error> {
         let mut writer = Writer::new(operation);
         self.write(operation, given, &mut writer)

@@ -1,4 +1,5 @@
-//! Where the parts of an answer are put. A type only says where; [`reading`](super::reading) fills it, with the same code for all types.
+//! Destinations for decoded values. Each type exposes its slots, and [`reading`](super::reading) fills them with shared
+//! code.
 
 use std::collections::BTreeMap;
 
@@ -9,51 +10,51 @@ use serde_json::Value;
 use super::{Extra, Record};
 use crate::Secret;
 
-/// A type that stands in what a server sends.
+/// A type that can be decoded from a response.
 pub trait Readable: Sized {
-    /// What is there before anything is read.
+    /// Returns the empty value to decode into.
     fn blank() -> Self;
 
-    /// Where it is read into.
+    /// Returns the slot that the decoder writes to.
     fn slot(&mut self) -> Slot<'_>;
 }
 
-/// The place of one value. Unless more is said, `null` leaves it empty.
+/// The destination of one decoded value. Unless a variant says otherwise, `null` leaves the value empty.
 pub enum Slot<'a> {
     /// True or false.
     Boolean(&'a mut bool),
-    /// Text.
+    /// A string.
     Text(&'a mut String),
-    /// Text that no error repeats.
+    /// A secret string, which is never included in errors.
     Secret(&'a mut Secret),
-    /// Also from `42.0` or `"42"`.
+    /// An integer. Also accepts `42.0` and `"42"`.
     Integer(&'a mut dyn Integer),
-    /// Also from text.
+    /// A floating-point number. Also accepts a numeric string.
     Number(&'a mut f64),
-    /// It must be there, unless it is optional.
+    /// A timestamp. `null` is an error unless the field is optional.
     Time(&'a mut Timestamp),
-    /// Anything.
+    /// Any JSON value.
     Json(&'a mut Value),
     /// An object with any fields.
     Object(&'a mut Extra),
-    /// An object with these fields.
+    /// A model with the fields of the given record.
     Model(&'static Record, &'a mut dyn Fields),
-    /// `null` among its elements is left out.
+    /// A list. `null` elements are skipped.
     List(&'a mut dyn Elements),
-    /// Also empty from `""`.
+    /// A map with string keys. An empty string decodes as an empty map.
     Map(&'a mut dyn Pairs),
-    /// Nothing from `null`, from `""` for a number or a time, and from a time that Go never set.
+    /// An optional value. It is `None` for `null`, for `""` in a number or timestamp, and for Go's zero time.
     Optional(&'a mut dyn Optional),
-    /// What has a grammar of its own.
+    /// A type that parses its own JSON representation.
     Other(&'a mut dyn FromValue),
-    /// The same where `null` means something only if it is optional.
+    /// Like `Other`, but `null` is accepted only if the field is optional.
     Required(&'a mut dyn FromValue),
 }
 
-/// A whole number of any size.
+/// An integer of any width that the decoder can set.
 #[doc(hidden)]
 pub trait Integer {
-    /// False if it is out of range.
+    /// Sets the value. Returns false if it is out of range for the type.
     fn set(&mut self, value: i128) -> bool;
 }
 
@@ -63,43 +64,44 @@ impl<T: TryFrom<i128>> Integer for T {
     }
 }
 
-/// The fields of a model.
+/// Gives the decoder access to the fields of a model.
 pub trait Fields {
-    /// The field at this index of its record; behind the last one, the [`Object`](Slot::Object) of those without a name.
+    /// Returns the slot of the field at `index`. The index after the last field is the [`Object`](Slot::Object) for
+    /// unrecognized fields.
     fn field(&mut self, index: usize) -> Slot<'_>;
 }
 
-/// A list.
+/// A list that the decoder can append to.
 pub trait Elements {
-    /// A new element.
+    /// Appends an empty element and returns its slot.
     fn add(&mut self) -> Slot<'_>;
 
-    /// No more come.
+    /// Signals that the list is complete.
     fn end(&mut self);
 }
 
-/// Values by name.
+/// A map that the decoder can insert into.
 pub trait Pairs {
-    /// A new value.
+    /// Inserts an empty value under `name` and returns its slot.
     fn add(&mut self, name: String) -> Slot<'_>;
 }
 
-/// A value or nothing.
+/// An optional value that the decoder can set or clear.
 pub trait Optional {
-    /// A new value.
+    /// Sets the option to an empty value and returns its slot.
     fn add(&mut self) -> Slot<'_>;
 
-    /// Nothing.
+    /// Sets the option to `None`.
     fn clear(&mut self);
 }
 
-/// What reads itself.
+/// A type that parses itself from a JSON value.
 #[doc(hidden)]
 pub trait FromValue {
-    /// Takes the value.
+    /// Parses and stores the value.
     ///
     /// # Errors
-    /// What makes no sense for the type.
+    /// Fails if the value is not valid for the type.
     fn set(&mut self, value: Value) -> Result<(), serde_json::Error>;
 }
 
@@ -109,7 +111,7 @@ impl<T: DeserializeOwned> FromValue for T {
     }
 }
 
-/// Makes types with `Default` readable into a kind of [`Slot`].
+/// Implements `Readable` for types that implement `Default`, using the given [`Slot`] variant.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! readable {

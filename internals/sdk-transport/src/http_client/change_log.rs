@@ -1,4 +1,4 @@
-//! What a call has changed by now, for callers who end it before it answers.
+//! Tracks the changes that a call has made, so that they can be reported if the call is interrupted.
 
 use std::{
     collections::BTreeSet,
@@ -10,10 +10,11 @@ use serde_json::json;
 use super::{Call, HttpClient};
 use crate::{Error, ErrorKind};
 
-/// The changing requests that were sent through [`HttpClient::with_change_log`]: the names of their operations, no values.
+/// A log of the mutating requests sent through [`HttpClient::with_change_log`]. It holds operation names, but no
+/// values.
 ///
-/// Use one log for each call. After the call's future was dropped, or while it is still under way, the log says what the
-/// call may have left behind.
+/// Use one log per call. While the call runs, or after its future is dropped, the log shows what the call may have
+/// changed.
 #[derive(Clone, Debug, Default)]
 pub struct ChangeLog(Arc<Mutex<Changes>>);
 
@@ -42,34 +43,36 @@ enum State {
 }
 
 impl ChangeLog {
-    /// The operations that the server has carried out, in the order in which they were sent.
+    /// Returns the operations that the server completed, in the order that they were sent.
     pub fn carried_out(&self) -> Vec<String> {
         self.of(State::CarriedOut)
     }
 
-    /// The operations that were sent, and of which nobody knows whether they were carried out.
+    /// Returns the operations that were sent but whose outcome is unknown.
     pub fn unanswered(&self) -> Vec<String> {
         self.of(State::Unanswered)
     }
 
-    /// What the call leaves behind if it ends now, in words: `node03 (p77gwg)`. It may go on by itself.
+    /// Lists the resources that the call would leave behind if it stopped now, such as `node03 (p77gwg)`. Work on them
+    /// may continue on the server.
     pub fn left_behind(&self) -> Vec<String> {
         self.lock().left_behind.iter().cloned().collect()
     }
 
-    /// Forgets everything, because the call's own answer says it.
+    /// Clears the log. Call this when the call's own result reports the changes.
     pub fn clear(&self) {
         let mut changes = self.lock();
         changes.sent.clear();
         changes.left_behind.clear();
     }
 
-    /// Ends the call `operation`: no changing request is sent any more, and the error says which were sent by then.
-    /// `None` if there was none, so that nothing was changed.
+    /// Blocks further mutating requests from the call named `operation`, and returns an error that lists the requests
+    /// already sent.
     ///
-    /// It is [`OutcomeUnknown`](ErrorKind::OutcomeUnknown) if an answer is missing, else [`Cancelled`](ErrorKind::Cancelled).
-    /// Its details list both kinds of operations as `carried_out` and `unanswered`, and as `left_behind` what it has begun something with, if
-    /// anything does.
+    /// Returns `None` if no mutating request was sent. The error's kind is
+    /// [`OutcomeUnknown`](ErrorKind::OutcomeUnknown) if a response is missing, and [`Cancelled`](ErrorKind::Cancelled)
+    /// otherwise. Its details list the operations under `carried_out` and `unanswered`, and any affected resources
+    /// under `left_behind`.
     pub fn interrupt(&self, operation: &str) -> Option<Error> {
         self.lock().interrupted = true;
         let (carried_out, unanswered) = (self.carried_out(), self.unanswered());
@@ -130,15 +133,15 @@ impl ChangeLog {
 }
 
 impl HttpClient {
-    /// Notes something that outlives the call, such as a machine that is being deployed: whoever ends the call early has to know which
-    /// one it is.
+    /// Records a resource that outlives the call, such as a deploying machine, so that it is reported if the call is
+    /// interrupted.
     pub fn begins(&self, what: &str) {
         for log in &self.changes {
             log.lock().left_behind.insert(what.to_owned());
         }
     }
 
-    /// Nothing is left of what [`HttpClient::begins`] noted.
+    /// Removes a resource that [`HttpClient::begins`] recorded, because it is no longer left behind.
     pub fn ended(&self, what: &str) {
         for log in &self.changes {
             log.lock().left_behind.remove(what);

@@ -1,4 +1,4 @@
-//! What becomes of an attempt that failed: its error, and whether it may be repeated.
+//! Converts a failed attempt to an error, and decides whether it can be retried.
 
 use std::{borrow::Cow, time::Duration};
 

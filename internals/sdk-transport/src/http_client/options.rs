@@ -12,13 +12,13 @@ pub(super) const CALL_TIMEOUT: Duration = Duration::from_secs(120);
 /// The longest silence in a list, unless the user says otherwise.
 pub(super) const LIST_SILENCE: Duration = Duration::from_secs(300);
 
-/// How much of an answer is accepted.
+/// Size limits for responses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Limits {
-    /// The longest answer that is read as a whole, in bytes after decompression. Default 64 MiB.
+    /// Maximum size of a response that is read into memory at once, in bytes after decompression. Default: 64 MiB.
     pub max_body: usize,
-    /// The longest single element of a list that is read while it arrives. Default 16 MiB.
+    /// Maximum size of one element of a streamed list, in bytes. Default: 16 MiB.
     pub max_element: usize,
     /// Maximum number of elements in one list, over all its pages. Default 200,000.
     pub max_list_elements: usize,
@@ -41,37 +41,37 @@ impl Default for Limits {
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct ClientOptions {
-    /// Retries. Default: 4 attempts within 90 s.
+    /// The retry policy. Default: 4 attempts within 90 seconds.
     pub retry: RetryPolicy,
-    /// Sizes. See [`Limits`].
+    /// Size limits for responses. See [`Limits`].
     pub limits: Limits,
-    /// The longest time for one attempt at a call, from sending to the last byte. Default 2 minutes.
+    /// Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes.
     ///
-    /// A list is read while it arrives: it may take six times as long in all, with no longer silence than this. Default
-    /// 5 minutes of silence, since a MAAS region works for 25 ms on each machine before it sends the first.
+    /// For a streamed list, this is the maximum time without receiving data, and the whole list can take six times as
+    /// long. The default for lists is 5 minutes, because MAAS spends 25 ms on each machine before it sends the first.
     ///
-    /// A call for which [`max_in_flight`](Self::max_in_flight) leaves no place waits as long as others end; after this time
-    /// without one it fails. Retries have a limit of their own, see [`RetryPolicy`].
+    /// A call that is queued because of [`max_in_flight`](Self::max_in_flight) fails if no other request finishes
+    /// within this time. Retries have their own limit; see [`RetryPolicy`].
     pub timeout: Option<Duration>,
-    /// The longest time to connect. Default 10 s.
+    /// Timeout for establishing a connection. Default: 10 seconds.
     pub connect_timeout: Duration,
-    /// How many requests are under way at most, over all clones. Default 8.
+    /// Maximum number of concurrent requests, across all clones of the client. Default: 8.
     pub max_in_flight: usize,
-    /// The language in the User-Agent. Default `rust`.
+    /// The programming language to report in the `User-Agent` header. Default: `rust`.
     pub language: String,
-    /// The application in the User-Agent, e.g. `provisioner/1.2`.
+    /// The application name to add to the `User-Agent` header, such as `provisioner/1.2`.
     pub application: Option<String>,
-    /// Headers on every request, e.g. for tracing.
+    /// Extra headers to send with every request, for example for tracing.
     pub headers: HeaderMap,
-    /// TLS.
+    /// TLS settings: trusted CAs and the client certificate.
     pub tls: TlsOptions,
-    /// Proxies.
+    /// The proxy to send requests through.
     pub proxy: Proxy,
-    /// The clock of waiters.
+    /// The clock used for polling and waiting.
     pub clock: Clock,
-    /// The clock of retries and signatures.
+    /// The clock used for retries and request signatures.
     pub wall_clock: Clock,
-    /// Replaces the network.
+    /// A custom transport to use instead of the network, for example in tests.
     pub transport: Option<Arc<dyn Transport>>,
 }
 
@@ -99,7 +99,8 @@ impl ClientOptions {
     /// Adds a header to every request.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the name or the value is malformed, or the header is the client's own business.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the name or value is malformed, or if the client sets this
+    /// header itself.
     pub fn add_header(&mut self, name: &str, value: &str) -> Result<(), Error> {
         let header = HeaderName::try_from(name)
             .map_err(|_| Error::invalid_input(format!("`{name}` is no header name")))?;

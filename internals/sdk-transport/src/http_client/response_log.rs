@@ -1,4 +1,4 @@
-//! The heads of answers, for those who want to see more than the result.
+//! Records the status, headers and timing of responses.
 
 use std::{
     collections::BTreeMap,
@@ -11,33 +11,33 @@ use http::{Response, header};
 use super::{Call, HttpClient};
 use crate::BodyStream;
 
-/// The head of an answer, without secrets.
+/// The status, headers and timing of an HTTP response, with secrets redacted.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ResponseMeta {
-    /// The operation.
+    /// The name of the operation that sent the request, such as `machine.deploy`.
     pub operation: String,
     /// The HTTP status.
     pub status: u16,
     /// The headers, redacted.
     pub headers: BTreeMap<String, String>,
-    /// Attempts, this one included.
+    /// Number of attempts up to and including this response.
     pub attempts: u32,
-    /// The time of this attempt until the head arrived.
+    /// Time from the start of this attempt until the response headers arrived.
     pub elapsed: Duration,
 }
 
-/// Collects the heads of the answers to calls made through [`HttpClient::with_response_log`].
+/// Records the status and headers of each response to calls made through [`HttpClient::with_response_log`].
 #[derive(Clone, Debug, Default)]
 pub struct ResponseLog(Arc<Mutex<Vec<ResponseMeta>>>);
 
 impl ResponseLog {
-    /// The head of the latest answer.
+    /// Returns the most recent response.
     pub fn last(&self) -> Option<ResponseMeta> {
         self.all().pop()
     }
 
-    /// The heads of all answers, in order of arrival.
+    /// Returns all responses, in order of arrival.
     pub fn all(&self) -> Vec<ResponseMeta> {
         self.0
             .lock()

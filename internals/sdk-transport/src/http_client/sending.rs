@@ -1,4 +1,5 @@
-//! The loop: sign, send, classify, retry. It knows no type of answer, so that it is compiled once.
+//! The request loop: sign, send, classify and retry. It is not generic over the response type, so it is compiled only
+//! once.
 
 use std::{future::Future, pin::Pin, sync::atomic::Ordering, time::Duration};
 

@@ -1,4 +1,4 @@
-//! How far a server's clock is from this program's, by the `Date` of its answers.
+//! Estimates the clock skew between this host and a server from the `Date` response header.
 
 use std::sync::atomic::{AtomicI64, Ordering};
 

@@ -1,4 +1,4 @@
-//! What a client gives to the sending loop: how its API signs and fails, and its calls.
+//! The API-specific parts of the request loop: authentication, error parsing and the request itself.
 
 use std::{borrow::Cow, collections::BTreeMap, time::Duration};
 
@@ -9,53 +9,54 @@ use percent_encoding::percent_decode_str;
 
 use crate::{Error, ErrorKind};
 
-/// What one API adds to the sending loop.
+/// The API-specific behavior that the request loop needs: authentication and error parsing.
 #[async_trait]
 pub trait Service: Send + Sync + 'static {
-    /// Signs one attempt. It is called afresh for each, so that a nonce or a refreshed token is never reused.
+    /// Adds credentials to a request. It is called for every attempt, so that a nonce or an outdated token is never
+    /// reused.
     ///
     /// # Errors
-    /// What makes signing impossible ends the call.
+    /// Fails if the request cannot be signed. The error ends the call.
     async fn authorize(&self, request: &mut Request<Bytes>) -> Result<(), Error>;
 
-    /// Reads an answer that is neither a success nor a redirect.
+    /// Interprets an error response, which is any response that is not a success or a redirect.
     fn failure(&self, call: &Call, response: &Response<Bytes>) -> Failure;
 
-    /// What the server's URL must look like: a hint for when something else answers there.
+    /// Returns a hint that describes the expected base URL, for use when a different service responds.
     fn url_hint(&self) -> &'static str {
         "check the server's URL"
     }
 
-    /// Which base URL to configure when the server redirects to `target`.
+    /// Returns a hint on which base URL to configure when the server redirects to `target`.
     fn redirect_hint(&self, target: &str) -> String {
         format!("redirects are never followed: configure the server's own address ({target})")
     }
 }
 
-/// What an API made of an unsuccessful answer.
+/// An error response, as interpreted by a [`Service`].
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Failure {
     /// The kind of the error.
     pub kind: ErrorKind,
-    /// One sentence.
+    /// A one-sentence description of the problem.
     pub message: String,
-    /// What to do.
+    /// A suggestion for fixing the problem.
     pub hint: Option<String>,
-    /// The server's own code.
+    /// The error code that the server returned.
     pub server_code: Option<String>,
-    /// The server's reference for this answer.
+    /// The server's reference ID for this response.
     pub reference: Option<String>,
-    /// Which input fields were refused, and why.
+    /// Validation messages for the rejected input fields, keyed by field name.
     pub fields: BTreeMap<String, Vec<String>>,
-    /// Whether and how to try again.
+    /// Whether the request can be retried.
     pub retry: Retryability,
     /// Whether the body may be kept in the error (after redaction).
     pub keep_body: bool,
 }
 
 impl Failure {
-    /// A failure that is not retried and keeps its body.
+    /// Creates a failure that is not retried and that keeps the response body.
     pub fn new(kind: ErrorKind, message: impl Into<String>) -> Self {
         Self {
             kind,
@@ -70,20 +71,20 @@ impl Failure {
     }
 }
 
-/// Whether repeating a call after this answer makes sense.
+/// Whether a request can be retried after an error response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Retryability {
-    /// The answer is final.
+    /// A retry would not change the result.
     Never,
-    /// The answer proves that nothing was done: every call may be repeated.
+    /// The response proves that the request had no effect, so any call can be retried.
     NotCarriedOut,
-    /// The deed may have been done: only idempotent calls may be repeated.
+    /// The request may have taken effect, so only idempotent calls can be retried.
     Unknown,
-    /// The service has mended the cause (clock skew, an expired token): repeat at once, but only once.
+    /// The service has fixed the cause, such as clock skew or an expired token. Retry immediately, but only once.
     Mended,
 }
 
-/// One call: a request without credentials, and what the loop must know about it.
+/// An unsigned HTTP request, with the metadata that the request loop needs.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Call {
@@ -93,16 +94,16 @@ pub struct Call {
     pub template: Cow<'static, str>,
     /// The request, with an absolute URI.
     pub request: Request<Bytes>,
-    /// Whether repeating it does no harm. By default all methods but POST and PATCH.
+    /// Whether the request is safe to repeat. Default: true for all methods except POST and PATCH.
     pub idempotent: bool,
-    /// Whether it changes nothing. By default GET and HEAD.
+    /// Whether the request is read-only. Default: true for GET and HEAD.
     pub reads: bool,
     /// Overrides the client's [`timeout`](crate::ClientOptions::timeout).
     pub timeout: Option<Duration>,
 }
 
 impl Call {
-    /// A call whose idempotence follows from its method.
+    /// Creates a call. Its HTTP method determines whether it is idempotent.
     pub fn new(
         operation: impl Into<Cow<'static, str>>,
         template: impl Into<Cow<'static, str>>,
@@ -132,14 +133,14 @@ impl Call {
         percent_decode_str(&named).decode_utf8_lossy().into_owned()
     }
 
-    /// Says whether repeating it does no harm.
+    /// Sets whether the request is safe to repeat.
     #[must_use]
     pub fn idempotent(mut self, idempotent: bool) -> Self {
         self.idempotent = idempotent;
         self
     }
 
-    /// Says whether it changes nothing.
+    /// Sets whether the request is read-only.
     #[must_use]
     pub fn reads(mut self, reads: bool) -> Self {
         self.reads = reads;
