@@ -113,7 +113,7 @@ pub(crate) fn wait(options: &str) -> Result<impl Iterator<Item = (String, Value)
     }))
 }
 
-/// Normalizes a name so that its snake_case and camelCase forms compare equal.
+/// Normalizes a name so that its `snake_case` and `camelCase` forms compare equal.
 fn letters(name: &str) -> String {
     name.replace('_', "").to_lowercase()
 }

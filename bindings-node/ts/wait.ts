@@ -16,7 +16,7 @@ export interface WaitProgress {
   elapsed_ms: number;
 }
 
-/** How long and how often to poll. Times are milliseconds of the client's clock. */
+/** The timeout and polling interval of a wait. Durations are in milliseconds on the client's clock. */
 export interface WaitOptions extends Pick<CallOptions, 'signal'> {
   /** Maximum time to wait. 0 polls once. Default: one hour. */
   timeoutMs?: number | undefined;

@@ -120,9 +120,7 @@ functions! {
     fn validate, validate_json(desired: Desired) = Ok(lifecycle_core::validate(&desired));
     /// Checks whether a request is allowed in the cluster's current state (`world`).
     ///
-    /// Raises:
-    ///     RefusedError: The request is not allowed. `code` gives the reason (`E_…`), and `details` has the related
-    ///         data.
+    /// Raises `RefusedError` if it is not. `code` gives the reason (`E_…`), and `details` has the related data.
     fn admit, admit_json(request: Request, world: World) = lifecycle_core::admit(&request, &world).map_err(|refusal| refused(&refusal));
     /// Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again.
     fn decide, decide_json(world: World) = Ok(lifecycle_core::decide(&world));

@@ -39,7 +39,7 @@ class _Connected:
 
 
 class Blocking(_Connected):
-    """A client whose calls block. Leaving its `with` block closes it."""
+    """Base class of the blocking clients. Leaving a client's `with` block closes it."""
 
     __slots__ = ()
 
@@ -55,7 +55,7 @@ class Blocking(_Connected):
 
 
 class Awaited(_Connected):
-    """A client whose calls are coroutines. Leaving its `async with` block closes it."""
+    """Base class of the asyncio clients. Leaving a client's `async with` block closes it."""
 
     __slots__ = ()
 

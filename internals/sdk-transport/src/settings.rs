@@ -73,7 +73,7 @@ impl Settings {
         Self::take(&mut given, "settings")
     }
 
-    /// Applies these settings to `options`. Options without a corresponding setting keep their values.
+    /// Applies these settings to `options`. The TLS options are replaced; other options change only if they are set.
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if a file cannot be read or a header is malformed.

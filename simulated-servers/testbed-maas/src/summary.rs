@@ -20,7 +20,7 @@ pub struct MachineSummary {
     pub hostname: String,
     /// The fully qualified domain name.
     pub fqdn: String,
-    /// The status as a label, such as `Failed deployment`.
+    /// The name of the machine's status, such as `Failed deployment`.
     pub status: String,
     /// The latest MAAS status message.
     pub status_message: String,
@@ -28,7 +28,7 @@ pub struct MachineSummary {
     pub error_description: String,
     /// The username of the machine's owner.
     pub owner: Option<String>,
-    /// The `agent_name` given when it was allocated; empty otherwise.
+    /// The `agent_name` passed when the machine was allocated, or an empty string.
     pub agent_name: String,
     /// The workload annotations.
     pub annotations: BTreeMap<String, String>,

@@ -221,8 +221,8 @@ impl Record {
         }
     }
 
-    /// Returns the index of the field with this name. Accepts the wire name, or the field's own name in snake_case or
-    /// camelCase.
+    /// Returns the index of the field with this name. Accepts the wire name, or the field's own name in `snake_case` or
+    /// `camelCase`.
     pub fn place(&self, name: &str) -> Option<usize> {
         let names = self.places.get_or_init(|| FieldNames::of(self.fields));
         names.index(name)
@@ -263,7 +263,7 @@ impl Problem {
 pub struct Choices {
     /// The type's name in all languages.
     pub name: &'static str,
-    /// The Rust module that defines it.
+    /// The Rust module that defines the enum.
     pub module: &'static str,
     /// The type's documentation, in Markdown.
     pub doc: &'static str,

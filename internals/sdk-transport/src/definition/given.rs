@@ -58,7 +58,7 @@ impl Given {
         }
     }
 
-    /// Adds the fields of an object.
+    /// Adds each field of a JSON object as an argument.
     pub fn put_all(&mut self, object: Option<Value>) {
         if let Some(Value::Object(mut fields)) = object {
             self.values.append(&mut fields);

@@ -22,7 +22,8 @@ pub struct Limits {
     pub max_element: usize,
     /// Maximum number of elements in one list, over all its pages. Default 200,000.
     pub max_list_elements: usize,
-    /// Maximum size of one list over all its pages, in bytes after decompression and without indentation. Default 1 GiB.
+    /// Maximum total size of a list across all its pages, in bytes after decompression and without indentation.
+    /// Default: 1 GiB.
     pub max_list_bytes: usize,
 }
 

@@ -1,4 +1,4 @@
-//! Machines of a pool, as Palette shows them: by host name, without MAAS's system id.
+//! The machines of a node pool. Palette identifies them by hostname, without the MAAS system ID.
 
 use lifecycle_core::Planner;
 use serde_json::{Value, json};

@@ -402,7 +402,7 @@ impl Palette {
         profile::NAME
     }
 
-    /// The versions of the cluster profile with their uids, the oldest first.
+    /// Returns the versions of the built-in cluster profile with their UIDs, oldest first.
     #[must_use]
     pub fn profile_versions(&self) -> Vec<(String, String)> {
         let state = self.state();
@@ -412,7 +412,7 @@ impl Palette {
             .collect()
     }
 
-    /// The uid of the backup location.
+    /// Returns the UID of the built-in backup location.
     #[must_use]
     pub fn backup_location_uid(&self) -> String {
         self.state().tenant.location_uid.clone()

@@ -1,4 +1,4 @@
-//! Cluster profiles: made of packs, drafted and published.
+//! Cluster profiles, with their packs and their draft and published states.
 
 use serde_json::{Map, Value, json};
 
