@@ -1,4 +1,4 @@
-//! The server's address as users write it.
+//! Normalizes the MAAS URL that a user provides.
 
 use sdk_transport::{Error, url::parse_base};
 use url::Url;

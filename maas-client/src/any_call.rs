@@ -1,31 +1,32 @@
-//! The content of a call of any kind as plain data, for bindings and configuration.
+//! A raw API request as plain data, for the language bindings and for configuration.
 
 use sdk_transport::Error;
 use serde::Deserialize;
 
 use crate::{Body, Fields, UserData};
 
-/// What [`Client::call`](crate::Client::call) sends beside method and path, read from JSON:
-/// `{"query": {"op": "…"}, "form": {"name": "gpu", "tag": ["a", "b"]}}`.
+/// The query and body for [`Client::call`](crate::Client::call), deserialized from JSON.
+///
+/// Example: `{"query": {"op": "…"}, "form": {"name": "gpu", "tag": ["a", "b"]}}`.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct AnyCall {
-    /// The query.
+    /// The query parameters.
     pub query: Option<Fields>,
-    /// A form, which nearly every operation takes.
+    /// The form fields to send as the request body. Almost all MAAS operations take a form.
     pub form: Option<Fields>,
-    /// Anything else than a form: text or bytes.
+    /// A raw request body, as text or bytes. Cannot be combined with `form`.
     pub body: Option<UserData>,
-    /// The content type of `body`. Default `application/octet-stream`.
+    /// The content type of `body`. Default: `application/octet-stream`.
     pub content_type: Option<String>,
 }
 
 impl AnyCall {
-    /// The query and the body.
+    /// Splits the request into its query parameters and its body.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if there are both a form and another body.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if both `form` and `body` are set.
     pub fn into_parts(self) -> Result<(Fields, Option<Body>), Error> {
         let body = match (self.form, self.body, self.content_type) {
             (None, None, None) => None,

@@ -1,4 +1,4 @@
-//! The API key.
+//! MAAS API keys.
 
 use std::{collections::BTreeMap, fmt, str::FromStr};
 
@@ -9,9 +9,10 @@ use sdk_transport::{
 
 use crate::{Client, Fields};
 
-/// An API key: consumer key, token key and token secret. It prints as `***`.
+/// A MAAS API key, made up of a consumer key, a token key and a token secret. Prints as `***`.
 ///
-/// MAAS shows it under the user's preferences as `consumer:token:secret`; `maas apikey --username NAME` prints it.
+/// The MAAS web UI shows the key in the user's preferences as `consumer:token:secret`. You can also get it with
+/// `maas apikey --username NAME`.
 #[derive(Clone, PartialEq, Eq)]
 pub struct ApiKey {
     pub(crate) consumer: Secret,
@@ -20,10 +21,11 @@ pub struct ApiKey {
 }
 
 impl ApiKey {
-    /// A key of its three parts.
+    /// Creates an API key from its three parts.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) names the part that is empty or malformed, never its content.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if a part is empty or malformed. The error names the part but
+    /// does not include its value.
     pub fn new(consumer: &str, token: &str, secret: &str) -> Result<Self, Error> {
         for (name, part) in [
             ("first part (consumer key)", consumer),
@@ -57,7 +59,7 @@ fn malformed(message: String) -> Error {
     )
 }
 
-/// Reads `consumer:token:secret`; white space around it is left out.
+/// Parses `consumer:token:secret`, ignoring surrounding whitespace.
 impl FromStr for ApiKey {
     type Err = Error;
 
@@ -95,23 +97,24 @@ pub(crate) fn joined(token: &BTreeMap<String, String>) -> Option<Secret> {
     Some(Secret::new(format!("{consumer}:{key}:{secret}")))
 }
 
-/// One of the user's API keys, without its secret part.
+/// One of the current user's API keys, without the token secret.
 #[model(key = "token_key")]
 pub struct StoredApiKey {
-    /// The name.
+    /// The name of the API key.
     pub name: String,
-    /// The second part of the key, by which it is renamed and deleted.
+    /// The token key (the second part of the API key). Use it to rename or delete the key.
     pub token_key: String,
 }
 
 #[calls(noun = "api_key", part = "log_in")]
 impl Client {
-    /// Makes an API key for a user who has a name and a password: `consumer:token:secret`. `name` is what the key is called in
-    /// the user's preferences; one that is called so already is answered again.
+    /// Logs in with a username and password, and returns an API key as `consumer:token:secret`.
+    ///
+    /// `name` labels the key in the user's preferences. If a key with that name already exists, MAAS returns that key.
     ///
     /// # Errors
-    /// [`Unauthorized`](ErrorKind::Unauthorized) if they do not fit, [`NotFound`](ErrorKind::NotFound) if users log in through
-    /// an identity provider.
+    /// [`Unauthorized`](ErrorKind::Unauthorized) if the username or password is wrong.
+    /// [`NotFound`](ErrorKind::NotFound) if MAAS uses an external identity provider.
     pub async fn log_in(
         &self,
         username: &str,
@@ -146,13 +149,10 @@ impl Client {
     }
 }
 
-/// The user's own API keys.
+/// Manages the current user's API keys.
 #[calls(api_keys, noun = "api_key")]
 impl ApiKeys {
-    /// All keys, without their secret parts.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Lists your API keys, without their secrets.
     pub async fn list(&self) -> Result<Vec<StoredApiKey>, Error> {
         let stored = |mut key: BTreeMap<String, String>| {
             let whole = key.remove("token").unwrap_or_default();
@@ -170,10 +170,7 @@ impl ApiKeys {
     #[get("account/", op = "list_authorisation_tokens", called = "list")]
     async fn read_all(&self) -> Result<Vec<BTreeMap<String, String>>, Error>;
 
-    /// Makes a key: `consumer:token:secret`, as the client's builder takes it.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
     pub async fn create(&self, name: Option<&str>) -> Result<Secret, Error> {
         let token = self.make(name).await?;
         joined(&token).ok_or_else(|| {
@@ -185,10 +182,10 @@ impl ApiKeys {
     #[post("account/", op = "create_authorisation_token", called = "create")]
     async fn make(&self, name: Option<&str>) -> Result<BTreeMap<String, String>, Error>;
 
-    /// Renames a key.
+    /// Renames an API key.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if the user has none like it.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if you have no API key with this token key.
     #[post("account/", op = "update_token_name", idempotent)]
     pub async fn rename(
         &self,
@@ -198,10 +195,10 @@ impl ApiKeys {
         name: &str,
     ) -> Result<(), Error>;
 
-    /// Deletes a key; clients with it are refused from now on.
+    /// Deletes an API key. MAAS rejects any further requests that use it.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if the user has none like it.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if you have no API key with this token key.
     #[post("account/", op = "delete_authorisation_token", idempotent)]
     pub async fn delete(&self, #[of(StoredApiKey)] token_key: &str) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! Bcaches: slow devices behind fast ones.
+//! Bcache devices, which use a fast disk as a cache for a slower disk.
 
 use sdk_transport::{
     Error, List,
@@ -7,87 +7,87 @@ use sdk_transport::{
 
 use crate::{BlockDevice, CacheSet, Machine, Partition, StorageDevice};
 
-/// What a bcache does with what is written.
+/// The bcache write policy.
 #[open_enum]
 pub enum CacheMode {
-    /// It goes to the fast device and later to the slow one.
+    /// Writes go to the cache first and are flushed to the backing device later.
     #[default]
     WriteBack = "writeback",
-    /// It goes to both.
+    /// Writes go to both the cache and the backing device.
     WriteThrough = "writethrough",
-    /// It goes to the slow device only.
+    /// Writes bypass the cache and go directly to the backing device.
     WriteAround = "writearound",
 }
 
-/// A slow device behind a fast one.
+/// A bcache device: a slow backing device cached by a fast device, such as an SSD.
 #[model(key = "id")]
 pub struct Bcache {
-    /// The number.
+    /// The ID of the bcache.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The UUID.
+    /// The UUID of the bcache.
     pub uuid: Option<String>,
-    /// The name.
+    /// The name of the bcache.
     pub name: String,
-    /// The fast device.
+    /// The cache set (the fast device) that caches the backing device.
     pub cache_set: Option<CacheSet>,
-    /// The slow device.
+    /// The backing device (the slow device that is cached).
     pub backing_device: Option<StorageDevice>,
-    /// The size, in bytes.
+    /// The size of the bcache, in bytes.
     pub size: u64,
-    /// The size, in words.
+    /// The size as human-readable text.
     pub human_size: String,
-    /// The block device that it makes.
+    /// The virtual block device that the bcache provides.
     pub virtual_device: Option<BlockDevice>,
-    /// What it does with what is written.
+    /// The bcache write policy: `writeback`, `writethrough` or `writearound`.
     pub cache_mode: Option<CacheMode>,
-    /// Whether more fields exist than are shown.
+    /// Whether MAAS returned only some of this object's fields.
     #[wire("__incomplete__")]
     pub incomplete: Option<bool>,
-    /// Its path on the server.
+    /// The API path of the bcache.
     pub resource_uri: Option<String>,
 }
 
-/// What a bcache is to have.
+/// Settings for creating or updating a bcache.
 #[options]
 pub struct BcacheOptions {
-    /// The name. MAAS refuses a new one without.
+    /// The name of the bcache. Required when you create one.
     pub name: Option<String>,
-    /// The UUID. Default: a new one.
+    /// The UUID of the bcache. Default: a generated UUID.
     pub uuid: Option<String>,
-    /// The number of the fast device's cache set.
+    /// The ID of the cache set to use.
     #[of(CacheSet)]
     pub cache_set: Option<i64>,
-    /// The number of the slow device.
+    /// The ID of the block device to use as the backing device.
     #[of(BlockDevice)]
     pub backing_device: Option<i64>,
-    /// The number of the slow partition.
+    /// The ID of the partition to use as the backing device.
     #[of(Partition)]
     pub backing_partition: Option<i64>,
-    /// What it does with what is written.
+    /// The bcache write policy: `writeback`, `writethrough` or `writearound`.
     pub cache_mode: Option<CacheMode>,
 }
 
-/// The bcaches of a node. They can be changed while the machine is Ready or Allocated.
+/// Manages the bcache devices of a node. The machine must be Ready or Allocated to change them.
 #[calls(bcaches(#[of(Machine)] system_id), noun = "bcache")]
 impl Bcaches {
-    /// All bcaches of the node.
+    /// Lists all bcaches of the node.
     #[get("nodes/{system_id}/bcaches/")]
     pub async fn list(&self) -> Result<List<Bcache>, Error>;
 
-    /// One bcache.
+    /// Gets a bcache.
     #[get("nodes/{system_id}/bcache/{bcache}/")]
     pub async fn get(&self, #[of(Bcache)] bcache: i64) -> Result<Bcache, Error>;
 
-    /// Makes a bcache; its `virtual_device` is then formatted and mounted like a disk.
+    /// Creates a bcache. You can then format and mount its `virtual_device` like a disk.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) without a cache set or a slow device.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the cache set or the backing device is missing.
     #[post("nodes/{system_id}/bcaches/", administrator)]
     pub async fn create(&self, options: &BcacheOptions) -> Result<Bcache, Error>;
 
-    /// Changes a bcache.
+    /// Updates a bcache.
     #[put("nodes/{system_id}/bcache/{bcache}/", administrator)]
     pub async fn update(
         &self,
@@ -95,7 +95,7 @@ impl Bcaches {
         options: &BcacheOptions,
     ) -> Result<Bcache, Error>;
 
-    /// Takes a bcache apart. Answers whether there was one.
+    /// Deletes a bcache. Returns whether it existed.
     #[delete("nodes/{system_id}/bcache/{bcache}/", administrator)]
     pub async fn delete(&self, #[of(Bcache)] bcache: i64) -> Result<bool, Error>;
 }

@@ -1,4 +1,4 @@
-//! Block devices: disks, and what is made of them.
+//! Block devices: physical disks and the virtual devices built on them.
 
 use sdk_transport::{
     Error, List,
@@ -7,118 +7,119 @@ use sdk_transport::{
 
 use crate::{Controller, Filesystem, Machine, Partition, filesystem::FormatOptions};
 
-/// What a block device is.
+/// Whether a block device is physical or virtual.
 #[open_enum]
 pub enum BlockDeviceType {
-    /// A disk.
+    /// A physical disk.
     #[default]
     Physical = "physical",
-    /// Made of others: a logical volume, a RAID, a bcache.
+    /// A device built on other devices: a logical volume, a RAID or a bcache.
     Virtual = "virtual",
 }
 
 /// A block device of a machine.
 #[model(key = "id")]
 pub struct BlockDevice {
-    /// The number.
+    /// The ID of the block device.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The name, e.g. `sda`.
+    /// The device name, such as `sda`.
     pub name: String,
-    /// What it is.
+    /// Whether the block device is physical or virtual.
     #[wire("type")]
     pub kind: BlockDeviceType,
-    /// The UUID, if it is virtual.
+    /// The UUID of the block device. Only virtual devices have one.
     pub uuid: Option<String>,
-    /// The path under `/dev`.
+    /// The device path under `/dev`.
     pub path: String,
-    /// A lasting path under `/dev`.
+    /// A persistent device path, such as one under `/dev/disk/by-id`.
     pub id_path: Option<String>,
     /// The disk's model.
     pub model: Option<String>,
     /// The disk's serial number.
     pub serial: Option<String>,
-    /// The disk's firmware.
+    /// The disk's firmware version.
     pub firmware_version: Option<String>,
-    /// The size, in bytes.
+    /// The size of the block device, in bytes.
     pub size: u64,
-    /// The size of a block, in bytes.
+    /// The block size, in bytes.
     pub block_size: u64,
-    /// What is not used yet, in bytes.
+    /// The unused space, in bytes.
     pub available_size: u64,
-    /// What is used, in bytes.
+    /// The used space, in bytes.
     pub used_size: u64,
-    /// What it is used for, in words.
+    /// A human-readable summary of what the block device is used for.
     pub used_for: String,
-    /// Tags, e.g. `ssd`, `rotary`.
+    /// The tags of the block device, such as `ssd` or `rotary`.
     pub tags: Vec<String>,
-    /// The filesystem on it, if it has no partitions.
+    /// The filesystem on the whole device, if it has no partitions.
     pub filesystem: Option<Filesystem>,
-    /// `MBR`, `GPT` or none.
+    /// The partition table type, `MBR` or `GPT`, if the device has a partition table.
     pub partition_table_type: Option<String>,
-    /// The partitions.
+    /// The partitions on the block device.
     pub partitions: Vec<Partition>,
-    /// The storage pool of the VM host that holds it.
+    /// The VM host storage pool that contains the disk.
     pub storage_pool: Option<String>,
-    /// The number of the NUMA node.
+    /// The index of the NUMA node that the block device is attached to.
     pub numa_node: Option<i64>,
-    /// Whether a call that changes it found it as asked, so that nothing was done.
+    /// `true` if the call that returned this block device changed nothing because it was already in the requested
+    /// state.
     pub unchanged: bool,
-    /// Its path on the server.
+    /// The API path of the block device.
     pub resource_uri: String,
 }
 
-/// Beside name, size and block size, what a new disk has: model and serial number, or a lasting path.
+/// Settings for a new disk. Identify the disk by model and serial number, or by `id_path`.
 #[options]
 pub struct CreateBlockDevice {
     /// The disk's model.
     pub model: Option<String>,
     /// The disk's serial number.
     pub serial: Option<String>,
-    /// A lasting path under `/dev`, if there are no model and serial number.
+    /// A persistent device path, such as one under `/dev/disk/by-id`. Use it if there is no model and serial number.
     pub id_path: Option<String>,
-    /// The number of the NUMA node.
+    /// The index of the NUMA node that the block device is attached to.
     pub numa_node: Option<u32>,
 }
 
-/// What to change of a block device.
+/// The fields to update on a block device.
 #[options]
 pub struct UpdateBlockDevice {
-    /// A new name.
+    /// The new name of the block device.
     pub name: Option<String>,
     /// The disk's model.
     pub model: Option<String>,
     /// The disk's serial number.
     pub serial: Option<String>,
-    /// A lasting path under `/dev`.
+    /// A persistent device path, such as one under `/dev/disk/by-id`.
     pub id_path: Option<String>,
-    /// The size, in bytes.
+    /// The size of the block device, in bytes.
     pub size: Option<u64>,
-    /// The size of a block, in bytes.
+    /// The block size, in bytes.
     pub block_size: Option<u64>,
-    /// The number of the NUMA node.
+    /// The index of the NUMA node that the block device is attached to.
     pub numa_node: Option<u32>,
-    /// The UUID, if it is virtual.
+    /// The UUID of the block device. Only virtual devices have one.
     pub uuid: Option<String>,
 }
 
-/// The block devices of a node. One is named by its number or its name. They can be changed while the machine is Ready or
-/// Allocated.
+/// Manages the block devices of a node. Identify a device by ID or name. The machine must be Ready or Allocated to
+/// change its devices.
 #[calls(block_devices(#[of(Machine, Controller)] system_id), noun = "block_device")]
 impl BlockDevices {
-    /// All block devices of the node.
+    /// Lists all block devices of the node.
     #[get("nodes/{system_id}/blockdevices/")]
     pub async fn list(&self) -> Result<List<BlockDevice>, Error>;
 
-    /// One block device.
+    /// Gets a block device.
     #[get("nodes/{system_id}/blockdevices/{device}/")]
     pub async fn get(
         &self,
         #[of(BlockDevice)] device: impl Into<Key>,
     ) -> Result<BlockDevice, Error>;
 
-    /// Adds a disk that commissioning did not find; sizes are in bytes.
+    /// Adds a disk that commissioning did not detect. Sizes are in bytes.
     #[post("nodes/{system_id}/blockdevices/", administrator)]
     pub async fn create(
         &self,
@@ -128,7 +129,7 @@ impl BlockDevices {
         options: &CreateBlockDevice,
     ) -> Result<BlockDevice, Error>;
 
-    /// Changes a block device.
+    /// Updates a block device.
     #[put("nodes/{system_id}/blockdevices/{device}/", administrator)]
     pub async fn update(
         &self,
@@ -136,11 +137,11 @@ impl BlockDevices {
         options: &UpdateBlockDevice,
     ) -> Result<BlockDevice, Error>;
 
-    /// Deletes a block device. Answers whether there was one.
+    /// Deletes a block device. Returns whether it existed.
     #[delete("nodes/{system_id}/blockdevices/{device}/", administrator)]
     pub async fn delete(&self, #[of(BlockDevice)] device: impl Into<Key>) -> Result<bool, Error>;
 
-    /// Adds a tag, by which allocations can ask for the device.
+    /// Adds a tag to a block device. Storage constraints can match the tag during allocation.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/",
         op = "add_tag",
@@ -153,7 +154,7 @@ impl BlockDevices {
         tag: &str,
     ) -> Result<BlockDevice, Error>;
 
-    /// Removes a tag.
+    /// Removes a tag from a block device.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/",
         op = "remove_tag",
@@ -166,10 +167,11 @@ impl BlockDevices {
         tag: &str,
     ) -> Result<BlockDevice, Error>;
 
-    /// Puts a filesystem on the whole device.
+    /// Formats the whole block device with a filesystem.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it has partitions or is a part of something.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the device has partitions or belongs to another device, such as
+    /// a RAID.
     #[post("nodes/{system_id}/blockdevices/{device}/", op = "format", owner)]
     pub async fn format(
         &self,
@@ -178,7 +180,7 @@ impl BlockDevices {
         options: &FormatOptions,
     ) -> Result<BlockDevice, Error>;
 
-    /// Removes the filesystem. A device without one is as asked already.
+    /// Removes the filesystem from a block device. Has no effect if the device is not formatted.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/",
         op = "unformat",
@@ -190,10 +192,10 @@ impl BlockDevices {
         #[of(BlockDevice)] device: impl Into<Key>,
     ) -> Result<BlockDevice, Error>;
 
-    /// Mounts the filesystem at a path, perhaps with options of `mount`.
+    /// Mounts the filesystem at `mount_point`, with optional mount options.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no filesystem, or something else is mounted there.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no filesystem or the mount point is already in use.
     #[post("nodes/{system_id}/blockdevices/{device}/", op = "mount", owner)]
     pub async fn mount(
         &self,
@@ -202,7 +204,7 @@ impl BlockDevices {
         mount_options: Option<&str>,
     ) -> Result<BlockDevice, Error>;
 
-    /// Unmounts the filesystem. What is not mounted is as asked already.
+    /// Unmounts the filesystem. Has no effect if it is not mounted.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/",
         op = "unmount",
@@ -214,7 +216,7 @@ impl BlockDevices {
         #[of(BlockDevice)] device: impl Into<Key>,
     ) -> Result<BlockDevice, Error>;
 
-    /// Lets the machine boot from this disk.
+    /// Sets this disk as the machine's boot disk.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/",
         op = "set_boot_disk",

@@ -1,4 +1,4 @@
-//! Images that machines are installed with.
+//! Boot resources: the OS images that MAAS deploys.
 
 use std::collections::BTreeMap;
 
@@ -11,99 +11,102 @@ use serde_json::{Map, Value};
 
 use crate::UserData;
 
-/// Where an image came from.
+/// The origin of a boot image.
 #[open_enum]
 pub enum BootResourceType {
-    /// A boot source.
+    /// Synced from a boot source.
     #[default]
     Synced = "Synced",
-    /// A user.
+    /// Uploaded by a user.
     Uploaded = "Uploaded",
 }
 
-/// A file of an image.
+/// A file that is part of a boot image.
 #[model(key = "filename")]
 pub struct BootResourceFile {
-    /// The name.
+    /// The file name.
     pub filename: String,
-    /// What it is, e.g. `squashfs`, `boot-kernel`, `root-tgz`.
+    /// The file type, such as `squashfs`, `boot-kernel` or `root-tgz`.
     pub filetype: String,
-    /// The SHA-256 of its content, in hexadecimal digits.
+    /// The SHA-256 checksum of the file, in hexadecimal.
     pub sha256: String,
-    /// The name under which the server keeps it.
+    /// The name under which MAAS stores the file on disk.
     pub filename_on_disk: Option<String>,
-    /// The size, in bytes.
+    /// The size of the file, in bytes.
     pub size: u64,
-    /// Whether all of it is there.
+    /// Whether MAAS has received the whole file.
     pub complete: bool,
-    /// How much of it is there, in percent; `None` if all of it is.
+    /// The transfer progress, in percent. `None` once the file is complete.
     pub progress: Option<f64>,
-    /// Where its next part goes; `None` if all of it is there.
+    /// The URI to upload the next chunk to. `None` once the file is complete.
     pub upload_uri: Option<String>,
 }
 
-/// A version of an image.
+/// One version of a boot image, with its files.
 #[model(key = "version")]
 pub struct BootResourceSet {
-    /// The version: the day on which it came.
+    /// The version of the image, which is a date.
     pub version: String,
-    /// The label, e.g. `stable`.
+    /// The label of this image version, such as `stable`.
     pub label: String,
     /// The size of all files, in bytes.
     pub size: u64,
-    /// Whether all of it is there.
+    /// Whether MAAS has received all files of this image version.
     pub complete: bool,
-    /// How much of it is there, in percent; `None` if all of it is.
+    /// The transfer progress, in percent. `None` once all files are complete.
     pub progress: Option<f64>,
-    /// The files, by name.
+    /// The files of this image version, keyed by name.
     pub files: BTreeMap<String, BootResourceFile>,
 }
 
-/// An image that machines are installed with.
+/// A boot resource: an OS image that MAAS can deploy.
 #[model(key = "id")]
 pub struct BootResource {
-    /// The number.
+    /// The ID of the image.
     pub id: i64,
-    /// Where it came from.
+    /// Whether the image was synced from a boot source or uploaded.
     #[wire("type")]
     pub kind: BootResourceType,
-    /// The name: operating system and release (`ubuntu/jammy`), or that of an uploaded image without `custom/`.
+    /// The image name as OS and release, such as `ubuntu/jammy`. Uploaded images are listed without the `custom/`
+    /// prefix.
     pub name: String,
-    /// The architecture with the kind of hardware, e.g. `amd64/ga-22.04`.
+    /// The architecture and subarchitecture, such as `amd64/ga-22.04`.
     pub architecture: String,
-    /// The title.
+    /// The display title of the image.
     pub title: String,
-    /// The kinds of hardware that it supports, separated by commas.
+    /// The subarchitectures that the image supports, separated by commas.
     pub subarches: String,
-    /// The platform.
+    /// The hardware platform that the image is built for.
     pub platform: Option<String>,
-    /// The platforms that it supports, separated by commas.
+    /// The hardware platforms that the image supports, separated by commas.
     pub supported_platforms: Option<String>,
-    /// The image whose kernel an uploaded one uses.
+    /// For an uploaded image, the base image that provides its kernel.
     pub base_image: Option<String>,
-    /// When it was last used.
+    /// When the image was last deployed.
     pub last_deployed: Option<Timestamp>,
-    /// Its versions; not in lists.
+    /// The versions of the image. Not included in list results.
     pub sets: BTreeMap<String, BootResourceSet>,
-    /// Its path on the server.
+    /// The API path of the image.
     pub resource_uri: String,
 }
 
 impl BootResource {
-    /// The operating system and the release that machines are deployed with: `ubuntu` and `jammy`, `custom` and `golden`.
+    /// Returns the OS and release that deploy this image, such as `ubuntu` and `jammy`, or `custom` and `golden`.
     #[must_use]
     pub fn system_and_release(&self) -> (&str, &str) {
         self.name.split_once('/').unwrap_or(("custom", &self.name))
     }
 
-    /// The name that a deployment takes: `ubuntu/jammy`, `esxi/7.0`, `custom/golden`. Lists leave `custom/` out.
+    /// Returns the name to pass as `distro_series`, such as `ubuntu/jammy`, `esxi/7.0` or `custom/golden`. Unlike the
+    /// `name` field, it includes the `custom/` prefix.
     #[must_use]
     pub fn deployed_as(&self) -> String {
         let (system, release) = self.system_and_release();
         format!("{system}/{release}")
     }
 
-    /// Whether MAAS means this image by a name: `ubuntu/jammy`, `jammy`, and since 3.6 `ubuntu/22.04`.
+    /// Returns whether `name` refers to this image. Accepts `ubuntu/jammy`, `jammy` and, as in MAAS 3.6 or newer,
+    /// `ubuntu/22.04`.
     #[must_use]
     pub fn is_called(&self, name: &str) -> bool {
         let (system, release) = self.system_and_release();
@@ -139,28 +142,29 @@ impl BootResource {
     }
 }
 
-/// Which images to list.
+/// A filter for listing images.
 #[options(filter)]
 pub struct BootResourceFilter {
-    /// `synced` or `uploaded`.
+    /// Only images of this type: `synced` or `uploaded`.
     #[wire("type")]
     pub kind: Option<String>,
 }
 
-/// Beside its name and architecture, what a new image has.
+/// Optional settings for a new image.
 #[options(finish = without_system)]
 pub struct CreateBootResource {
-    /// The title.
+    /// The display title of the image.
     pub title: Option<String>,
-    /// `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or `ddraw`.
+    /// The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz`
+    /// or `ddraw`.
     pub filetype: Option<String>,
-    /// The image whose kernel it uses, e.g. `ubuntu/jammy`.
+    /// The base image that provides the kernel, such as `ubuntu/jammy`.
     pub base_image: Option<String>,
-    /// The SHA-256 of the content, in hexadecimal digits.
+    /// The SHA-256 checksum of the image, in hexadecimal.
     pub sha256: Option<String>,
-    /// The size of the content, in bytes.
+    /// The size of the image, in bytes.
     pub size: Option<u64>,
-    /// The content itself, if it has at most 10 MiB. Else it is sent in parts, as `upload` does.
+    /// The image content, up to 10 MiB. Use `upload` to send a larger image in chunks.
     #[until("3.7")]
     pub content: Option<UserData>,
 }
@@ -175,21 +179,21 @@ fn without_system(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Resu
     Ok(())
 }
 
-/// Images that machines are installed with.
+/// Manages boot resources, the OS images that MAAS deploys.
 #[calls(boot_resources, noun = "boot_resource")]
 impl BootResources {
-    /// The images that the filter lets through.
+    /// Lists the images that match the filter.
     #[get("boot-resources/")]
     pub async fn list(&self, filter: &BootResourceFilter) -> Result<List<BootResource>, Error>;
 
-    /// One image with its files.
+    /// Gets a boot image, including its files.
     #[get("boot-resources/{boot_resource}/")]
     pub async fn get(&self, #[of(BootResource)] boot_resource: i64) -> Result<BootResource, Error>;
 
-    /// Adds an image of the user's own, e.g. `custom/golden`.
+    /// Creates a custom image, such as `custom/golden`.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) names the refused fields.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if a field is invalid. The error names the field.
     #[post("boot-resources/", files, administrator)]
     pub async fn create(
         &self,
@@ -198,10 +202,11 @@ impl BootResources {
         options: &CreateBootResource,
     ) -> Result<BootResource, Error>;
 
-    /// Appends a part of at most 10 MiB to a file of an image. Parts carry no place: each is sent once, in order.
+    /// Appends a chunk of at most 10 MiB to an image file. Chunks have no offset, so send each chunk exactly once and
+    /// in order.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the file is complete, or its hash is another one.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the file is already complete or its checksum does not match.
     #[put(
         "boot-resources/{boot_resource}/upload/{file}/",
         octets,
@@ -215,19 +220,19 @@ impl BootResources {
         content: UserData,
     ) -> Result<(), Error>;
 
-    /// Deletes an image. Answers whether there was one.
+    /// Deletes an image. Returns whether it existed.
     #[delete("boot-resources/{boot_resource}/", administrator)]
     pub async fn delete(&self, #[of(BootResource)] boot_resource: i64) -> Result<bool, Error>;
 
-    /// Begins to get images from the boot sources.
+    /// Starts importing images from the boot sources.
     #[post("boot-resources/", op = "import", administrator, idempotent)]
     pub async fn start_import(&self) -> Result<(), Error>;
 
-    /// Stops the import of images.
+    /// Stops the image import that is in progress.
     #[post("boot-resources/", op = "stop_import", administrator, idempotent)]
     pub async fn stop_import(&self) -> Result<(), Error>;
 
-    /// Whether images are being imported.
+    /// Checks whether an image import is in progress.
     #[get("boot-resources/", op = "is_importing")]
     pub async fn is_importing(&self) -> Result<bool, Error>;
 }

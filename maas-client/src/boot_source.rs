@@ -1,4 +1,4 @@
-//! Where MAAS gets images, and which.
+//! Boot sources (image mirrors) and the images selected from them.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use jiff::Timestamp;
@@ -9,85 +9,85 @@ use sdk_transport::{
 
 use crate::UserData;
 
-/// An address from which MAAS gets images.
+/// A boot source: a mirror that MAAS imports OS images from.
 #[model(key = "id")]
 pub struct BootSource {
-    /// The number.
+    /// The ID of the boot source.
     pub id: i64,
-    /// The name; empty before MAAS 3.8.
+    /// The name of the boot source. Empty before MAAS 3.8.
     pub name: String,
-    /// The address.
+    /// The URL of the image mirror.
     pub url: String,
-    /// Which source is asked first; none before MAAS 3.8.
+    /// The priority that decides which boot source MAAS tries first. Not set before MAAS 3.8.
     pub priority: Option<i64>,
-    /// Whether images are got from it; nothing is said before MAAS 3.8.
+    /// Whether MAAS imports images from this source. Not set before MAAS 3.8.
     pub enabled: Option<bool>,
-    /// The file on the region controller with the key that signs the images.
+    /// The path, on the region controller, of the GPG keyring that verifies the images.
     pub keyring_filename: String,
-    /// That key itself, in base64.
+    /// The GPG keyring that verifies the images, base64-encoded.
     pub keyring_data: String,
-    /// Whether images are taken unsigned; nothing is said before MAAS 3.8.
+    /// Whether MAAS skips verifying image signatures. Not set before MAAS 3.8.
     pub skip_keyring_verification: Option<bool>,
-    /// When it was added.
+    /// When the boot source was created.
     pub created: Option<Timestamp>,
-    /// When it last changed.
+    /// When the boot source was last modified.
     pub updated: Option<Timestamp>,
-    /// Its path on the server.
+    /// The API path of the boot source.
     pub resource_uri: String,
 }
 
-/// Beside its address, what a new source has: the key that signs the images, as a file or itself.
+/// Settings for a new boot source. Provide the GPG keyring either as a file path or as data.
 #[options]
 pub struct CreateBootSource {
-    /// The file on the region controller.
+    /// The path, on the region controller, of the GPG keyring that verifies the images.
     pub keyring_filename: Option<String>,
-    /// The key itself.
+    /// The contents of the GPG keyring that verifies the images.
     pub keyring_data: Option<UserData>,
-    /// The name.
+    /// The name of the boot source.
     #[since("3.8")]
     pub name: Option<String>,
-    /// Which source is asked first.
+    /// The priority that decides which boot source MAAS tries first.
     #[since("3.8")]
     pub priority: Option<i32>,
-    /// Whether images are got from it.
+    /// Whether MAAS imports images from this source.
     #[since("3.8")]
     pub enabled: Option<bool>,
-    /// Whether images are taken unsigned.
+    /// Whether to skip verifying image signatures.
     #[since("3.8")]
     pub skip_keyring_verification: Option<bool>,
 }
 
-/// What to change of a source.
+/// The fields to update on a boot source.
 #[options]
 pub struct UpdateBootSource {
-    /// The address.
+    /// The URL of the image mirror.
     pub url: Option<String>,
-    /// The file on the region controller with the key that signs the images.
+    /// The path, on the region controller, of the GPG keyring that verifies the images.
     pub keyring_filename: Option<String>,
-    /// That key itself.
+    /// The contents of the GPG keyring that verifies the images.
     pub keyring_data: Option<UserData>,
-    /// The name.
+    /// The name of the boot source.
     #[since("3.8")]
     pub name: Option<String>,
-    /// Which source is asked first.
+    /// The priority that decides which boot source MAAS tries first.
     #[since("3.8")]
     pub priority: Option<i32>,
-    /// Whether images are got from it.
+    /// Whether MAAS imports images from this source.
     #[since("3.8")]
     pub enabled: Option<bool>,
-    /// Whether images are taken unsigned.
+    /// Whether to skip verifying image signatures.
     #[since("3.8")]
     pub skip_keyring_verification: Option<bool>,
 }
 
-/// Where MAAS gets images.
+/// Manages boot sources, the mirrors that MAAS imports images from.
 #[calls(boot_sources, noun = "boot_source")]
 impl BootSources {
-    /// All sources.
+    /// Lists all boot sources.
     #[get("boot-sources/", administrator)]
     pub async fn list(&self) -> Result<List<BootSource>, Error>;
 
-    /// One source.
+    /// Gets a boot source.
     #[get("boot-sources/{boot_source}/", administrator)]
     pub async fn get(&self, #[of(BootSource)] boot_source: i64) -> Result<BootSource, Error>;
 
@@ -95,11 +95,12 @@ impl BootSources {
     #[post("boot-sources/", files, administrator)]
     pub async fn create(&self, url: &str, options: &CreateBootSource) -> Result<BootSource, Error>;
 
-    /// Changes a source. Needs an administrator.
+    /// Updates a boot source. Requires admin permissions.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such source, [`ServerError`](crate::ErrorKind::ServerError) for a file in the place of a key
-    /// that MAAS has itself: add the source anew.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the boot source does not exist.
+    /// [`ServerError`](crate::ErrorKind::ServerError) if you set a keyring file on a source that has stored keyring
+    /// data; recreate the source instead.
     pub async fn update(
         &self,
         #[of(BootSource)] boot_source: i64,
@@ -124,69 +125,69 @@ impl BootSources {
         options: &UpdateBootSource,
     ) -> Result<BootSource, Error>;
 
-    /// Deletes a source. Answers whether there was one.
+    /// Deletes a boot source. Returns whether it existed.
     #[delete("boot-sources/{boot_source}/", administrator)]
     pub async fn delete(&self, #[of(BootSource)] boot_source: i64) -> Result<bool, Error>;
 }
 
-/// Images that MAAS gets from a source.
+/// A selection of images that MAAS imports from a boot source.
 #[model(key = "id")]
 pub struct BootSourceSelection {
-    /// The number.
+    /// The ID of the selection.
     pub id: i64,
-    /// The source's number.
+    /// The ID of the boot source.
     pub boot_source_id: i64,
-    /// The operating system, e.g. `ubuntu`.
+    /// The operating system, such as `ubuntu`.
     pub os: String,
-    /// The release, e.g. `jammy`.
+    /// The OS release, such as `jammy`.
     pub release: String,
-    /// The architectures, e.g. `amd64`; `*` for all.
+    /// The architectures to import, such as `amd64`. `*` means all.
     pub arches: Vec<String>,
-    /// The kinds of hardware, e.g. `ga-22.04`; `*` for all.
+    /// The subarchitectures to import, such as `ga-22.04`. `*` means all.
     pub subarches: Vec<String>,
-    /// The labels, e.g. `stable`; `*` for all.
+    /// The image labels to import, such as `stable`. `*` means all.
     pub labels: Vec<String>,
-    /// Its path on the server.
+    /// The API path of the selection.
     pub resource_uri: String,
 }
 
-/// Which images to get.
+/// The images to import from a boot source.
 #[options]
 pub struct SelectionOptions {
-    /// The operating system, e.g. `ubuntu`.
+    /// The operating system, such as `ubuntu`.
     pub os: Option<String>,
-    /// The release, e.g. `jammy`.
+    /// The OS release, such as `jammy`.
     pub release: Option<String>,
-    /// The architectures. Default: all.
+    /// The architectures to import. Default: all.
     pub arches: Option<Vec<String>>,
-    /// The kinds of hardware. Default: all.
+    /// The subarchitectures to import. Default: all.
     pub subarches: Option<Vec<String>>,
-    /// The labels. Default: all.
+    /// The image labels to import. Default: all.
     pub labels: Option<Vec<String>>,
 }
 
-/// Which images MAAS gets from a source.
+/// Manages which images MAAS imports from a boot source.
 #[calls(boot_source_selections(#[of(BootSource)] boot_source: i64), noun = "boot_source_selection")]
 impl BootSourceSelections {
-    /// All selections of the source.
+    /// Lists the image selections of the boot source.
     #[get("boot-sources/{boot_source}/selections/", administrator)]
     pub async fn list(&self) -> Result<List<BootSourceSelection>, Error>;
 
-    /// One selection.
+    /// Gets a selection.
     #[get("boot-sources/{boot_source}/selections/{selection}/", administrator)]
     pub async fn get(
         &self,
         #[of(BootSourceSelection)] selection: i64,
     ) -> Result<BootSourceSelection, Error>;
 
-    /// Selects images; `boot_resources().start_import()` gets them.
+    /// Selects images to import. Call `boot_resources().start_import()` to download them.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the source does not have them.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the boot source does not offer these images.
     #[post("boot-sources/{boot_source}/selections/", administrator)]
     pub async fn create(&self, options: &SelectionOptions) -> Result<BootSourceSelection, Error>;
 
-    /// Changes a selection.
+    /// Updates a selection.
     #[put("boot-sources/{boot_source}/selections/{selection}/", administrator)]
     pub async fn update(
         &self,
@@ -194,7 +195,7 @@ impl BootSourceSelections {
         options: &SelectionOptions,
     ) -> Result<BootSourceSelection, Error>;
 
-    /// Deletes a selection; its images go with the next import. Answers whether there was one.
+    /// Deletes a selection. The next import removes its images. Returns whether the selection existed.
     #[delete("boot-sources/{boot_source}/selections/{selection}/", administrator)]
     pub async fn delete(&self, #[of(BootSourceSelection)] selection: i64) -> Result<bool, Error>;
 }

@@ -1,4 +1,4 @@
-//! Cache sets: the fast devices of bcaches.
+//! Bcache cache sets.
 
 use sdk_transport::{
     Error, List,
@@ -7,54 +7,54 @@ use sdk_transport::{
 
 use crate::{BlockDevice, Machine, Partition, StorageDevice};
 
-/// The fast device of a bcache.
+/// A cache set: the fast device that one or more bcaches use as their cache.
 #[model(key = "id")]
 pub struct CacheSet {
-    /// The number.
+    /// The ID of the cache set.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The name.
+    /// The name of the cache set.
     pub name: String,
-    /// The device.
+    /// The block device or partition that holds the cache.
     pub cache_device: Option<StorageDevice>,
-    /// Whether more fields exist than are shown.
+    /// Whether MAAS returned only some of this object's fields.
     #[wire("__incomplete__")]
     pub incomplete: Option<bool>,
-    /// Its path on the server.
+    /// The API path of the cache set.
     pub resource_uri: Option<String>,
 }
 
-/// The fast device: a whole one or a partition.
+/// The device for a cache set. Set either a block device or a partition.
 #[options]
 pub struct CacheSetOptions {
-    /// The number of a whole device.
+    /// The ID of the block device to use as the cache.
     #[of(BlockDevice)]
     pub cache_device: Option<i64>,
-    /// The number of a partition.
+    /// The ID of the partition to use as the cache.
     #[of(Partition)]
     pub cache_partition: Option<i64>,
 }
 
-/// The fast devices of a node's bcaches. They can be changed while the machine is Ready or Allocated.
+/// Manages the bcache cache sets of a node. The machine must be Ready or Allocated to change them.
 #[calls(cache_sets(#[of(Machine)] system_id), noun = "cache_set")]
 impl CacheSets {
-    /// All cache sets of the node.
+    /// Lists all cache sets of the node.
     #[get("nodes/{system_id}/bcache-cache-sets/")]
     pub async fn list(&self) -> Result<List<CacheSet>, Error>;
 
-    /// One cache set.
+    /// Gets a cache set.
     #[get("nodes/{system_id}/bcache-cache-set/{cache_set}/")]
     pub async fn get(&self, #[of(CacheSet)] cache_set: i64) -> Result<CacheSet, Error>;
 
-    /// Makes a cache set of a fast device.
+    /// Creates a cache set on a block device or partition.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is none, or it is in use.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the device is missing or already in use.
     #[post("nodes/{system_id}/bcache-cache-sets/", administrator)]
     pub async fn create(&self, options: &CacheSetOptions) -> Result<CacheSet, Error>;
 
-    /// Takes another device.
+    /// Changes the device that a cache set uses.
     #[put("nodes/{system_id}/bcache-cache-set/{cache_set}/", administrator)]
     pub async fn update(
         &self,
@@ -62,7 +62,7 @@ impl CacheSets {
         options: &CacheSetOptions,
     ) -> Result<CacheSet, Error>;
 
-    /// Deletes a cache set. Answers whether there was one.
+    /// Deletes a cache set. Returns whether it existed.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if a bcache uses it.

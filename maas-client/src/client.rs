@@ -1,4 +1,4 @@
-//! The client and how it is made.
+//! The MAAS client and its builder.
 
 use std::{
     collections::HashMap,
@@ -44,7 +44,27 @@ use crate::{
 /// The operation's name of a path that the user spells out.
 pub(crate) const ANY_CALL: &str = "call";
 
-/// A client of one MAAS server. Clones are cheap and share connections and limits.
+/// An async client for one MAAS server.
+///
+/// Create a client with [`Client::from_env`] or [`Client::builder`]. Each MAAS resource has an accessor, such as
+/// [`Client::machines`] or [`Client::subnets`], and [`Client::machine`] returns a handle for one machine. Use
+/// [`Client::call`] for an endpoint that has no method.
+///
+/// Cloning a client is cheap. Clones share connections and request limits.
+///
+/// ```no_run
+/// # mod palette_maas { pub use maas_client as maas; }
+/// # async fn example() -> Result<(), maas_client::Error> {
+/// use palette_maas::maas::{Client, MachineFilter, NodeStatus};
+///
+/// let maas = Client::from_env()?; // Reads MAAS_URL and MAAS_API_KEY.
+/// let ready = MachineFilter::new().status(NodeStatus::Ready);
+/// for machine in maas.machines().list(&ready).await? {
+///     println!("{} has {} cores", machine.hostname, machine.cpu_count);
+/// }
+/// # Ok(())
+/// # }
+/// ```
 #[derive(Clone)]
 pub struct Client {
     http: HttpClient,
@@ -67,9 +87,10 @@ struct Watches {
 }
 
 impl Client {
-    /// Begins a client for the server at `url`, e.g. `http://10.11.12.13:5240/MAAS`.
+    /// Returns a builder for a client that connects to `url`, such as `http://10.11.12.13:5240/MAAS`.
     ///
-    /// `/MAAS/`, `/MAAS/api/2.0/` and the address that the browser shows are understood too; a bare host means `/MAAS`.
+    /// The URL may also end in `/MAAS/` or `/MAAS/api/2.0/`, or be copied from the web UI. If it has no path, `/MAAS`
+    /// is assumed.
     pub fn builder(url: impl Into<String>) -> ClientBuilder {
         ClientBuilder {
             url: url.into(),
@@ -78,31 +99,34 @@ impl Client {
         }
     }
 
-    /// The client that `MAAS_URL` and `MAAS_API_KEY` describe. `MAAS_API_URL` is the second name of the former.
+    /// Creates a client from the `MAAS_URL` and `MAAS_API_KEY` environment variables. `MAAS_API_URL` is an alias for
+    /// `MAAS_URL`.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) names the variable that is missing or malformed.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if a variable is missing or malformed. The error names the
+    /// variable.
     pub fn from_env() -> Result<Self, Error> {
         ClientBuilder::from_env()?.build()
     }
 
-    /// The base of the API, e.g. `http://10.11.12.13:5240/MAAS/api/2.0/`.
+    /// Returns the base URL of the API, such as `http://10.11.12.13:5240/MAAS/api/2.0/`.
     pub fn base_url(&self) -> &Url {
         &self.base
     }
 
-    /// The clock of waiters.
+    /// Returns the clock that the `wait_*` methods use for polling and timeouts.
     pub fn clock(&self) -> &Clock {
         self.http.clock()
     }
 
-    /// The clock of waiters, put right by the time that MAAS's answers tell: for notes that programs on several hosts compare.
+    /// Returns the client's clock, adjusted to the time in MAAS's responses. Use it for timestamps that processes on
+    /// different hosts compare.
     #[must_use]
     pub fn server_clock(&self) -> Clock {
         self.http.server_clock()
     }
 
-    /// The same client with another timeout for each attempt.
+    /// Returns a copy of the client with a different timeout for each request attempt.
     #[must_use]
     pub fn with_timeout(&self, timeout: Duration) -> Self {
         Self {
@@ -111,7 +135,7 @@ impl Client {
         }
     }
 
-    /// The same client, which also tells headers, status and attempts of each answer to `log`.
+    /// Returns a copy of the client that records the headers, status and attempt count of each response in `log`.
     #[must_use]
     pub fn with_response_log(&self, log: ResponseLog) -> Self {
         Self {
@@ -120,7 +144,8 @@ impl Client {
         }
     }
 
-    /// The same client, which also notes in `log` what it changes: for calls that may be dropped before they answer.
+    /// Returns a copy of the client that records the changes it makes in `log`. Use it to find out what a cancelled
+    /// call had already changed.
     #[must_use]
     pub fn with_change_log(&self, log: ChangeLog) -> Self {
         Self {
@@ -129,7 +154,7 @@ impl Client {
         }
     }
 
-    /// The same client for the calls of one handle: it looks the handle's name up once.
+    /// Returns a copy of the client for use by one handle. The copy resolves the handle's name to an ID only once.
     #[doc(hidden)]
     #[must_use]
     pub fn for_handle(&self) -> Self {
@@ -139,7 +164,8 @@ impl Client {
         }
     }
 
-    /// The same client for somebody who reads its errors. They name machines with similar names, for which it lists all.
+    /// Returns a copy of the client for interactive use. Its not-found errors suggest similar hostnames, which requires
+    /// listing all machines.
     #[doc(hidden)]
     #[must_use]
     pub fn for_people(&self) -> Self {
@@ -149,14 +175,17 @@ impl Client {
         }
     }
 
-    /// Any call of the API, with the same credentials, retries and errors as all others.
+    /// Sends a raw API request with the client's credentials, retries and error handling.
     ///
-    /// `path` is relative to the API's base and keeps its final slash (`zones/`, `machines/p77gwg/`); an operation is
-    /// the query field `op`. A `resource_uri` that the server sent will do as well. A GET, PUT or DELETE is repeated after a failure in doubt, a POST is not.
+    /// `path` is relative to the API base URL and must keep its trailing slash, as in `zones/` or `machines/p77gwg/`.
+    /// You can also pass a `resource_uri` from a response. Put the operation name in the `op` query parameter.
+    ///
+    /// If the outcome of a request is unknown, the client retries GET, PUT and DELETE, but not POST.
     ///
     /// ```no_run
+    /// # mod palette_maas { pub use maas_client as maas; }
     /// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
-    /// use maas_client::{Body, Fields, Method};
+    /// use palette_maas::maas::{Body, Fields, Method};
     ///
     /// let scripts = maas.call(Method::GET, "scripts/", &Fields::new().with("type", "testing"), None).await?;
     /// let tag = Body::Form(Fields::new().with("name", "gpu"));
@@ -164,9 +193,6 @@ impl Client {
     /// # Ok(())
     /// # }
     /// ```
-    ///
-    /// # Errors
-    /// Those of any call.
     pub async fn call(
         &self,
         method: Method,
@@ -191,7 +217,7 @@ impl Client {
         self.http.redactor().learn(secret);
     }
 
-    /// The text without the secrets that the client knows or recognizes.
+    /// Returns `text` with all secrets that the client knows or recognizes redacted.
     #[doc(hidden)]
     pub fn cleaned(&self, text: &str) -> String {
         self.http.redactor().clean(text).into_owned()
@@ -624,13 +650,14 @@ impl fmt::Debug for Client {
     }
 }
 
-/// Makes a [`Client`].
+/// A builder for a MAAS [`Client`].
 ///
 /// ```
+/// # mod palette_maas { pub use maas_client as maas; }
 /// # fn main() -> Result<(), maas_client::Error> {
 /// use std::time::Duration;
 ///
-/// let maas = maas_client::Client::builder("http://10.11.12.13:5240/MAAS")
+/// let maas = palette_maas::maas::Client::builder("http://10.11.12.13:5240/MAAS")
 ///     .api_key("consumer:token:secret".parse()?)
 ///     .application("provisioner/1.2")
 ///     .timeout(Duration::from_secs(30))
@@ -647,18 +674,19 @@ pub struct ClientBuilder {
 }
 
 impl ClientBuilder {
-    /// A builder with URL and key from the environment; see [`Client::from_env`].
+    /// Creates a builder with the URL and API key from the environment. See [`Client::from_env`].
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) names the variable that is missing or malformed.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if a variable is missing or malformed. The error names the
+    /// variable.
     pub fn from_env() -> Result<Self, Error> {
         Self::from_vars(sdk_transport::environment::text)
     }
 
-    /// The same with another source of variables.
+    /// Like [`ClientBuilder::from_env`], but reads the variables through `lookup` instead of the process environment.
     ///
     /// # Errors
-    /// As [`ClientBuilder::from_env`].
+    /// The same errors as [`ClientBuilder::from_env`].
     pub fn from_vars(lookup: impl Fn(&str) -> Option<String>) -> Result<Self, Error> {
         let read = |name: &'static str| {
             lookup(name)
@@ -697,8 +725,8 @@ impl ClientBuilder {
         })
     }
 
-    /// The API key. Read it from text with `.parse()?`. Without one, only calls that need none can be made, such as
-    /// [`Client::log_in`].
+    /// Sets the API key. Use `.parse()?` to convert a string. Without a key, only anonymous calls such as
+    /// [`Client::log_in`] work.
     pub fn api_key(mut self, key: ApiKey) -> Self {
         self.key = Some(key);
         self
@@ -706,10 +734,10 @@ impl ClientBuilder {
 
     sdk_transport::shared_settings!();
 
-    /// Makes the client. Nothing is sent yet.
+    /// Builds the client. Does not send a request.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) for a malformed URL or options that cannot work.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the URL is malformed or the options are invalid.
     pub fn build(self) -> Result<Client, Error> {
         let base = api_base(&self.url)?;
         let redactor = Redactor::new();
@@ -734,7 +762,7 @@ impl ClientBuilder {
     }
 }
 
-/// Without the URL, which is not checked yet and may hold a password.
+/// Omits the URL, which has not been validated yet and may contain a password.
 impl fmt::Debug for ClientBuilder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("ClientBuilder")

@@ -1,4 +1,4 @@
-//! Settings of the whole region.
+//! Region-wide MAAS settings.
 
 use sdk_transport::{
     Error,
@@ -7,8 +7,9 @@ use sdk_transport::{
 
 use crate::options::with_blanks;
 
-/// Settings of the whole region, such as `default_distro_series`, `ntp_servers`, `http_proxy` or
-/// `enable_disk_erasing_on_release`. [MAAS's documentation](https://maas.io/docs/reference-configuration-options) has all names.
+/// Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy` and
+/// `enable_disk_erasing_on_release`. [The MAAS documentation](https://maas.io/docs/reference-configuration-options)
+/// lists all settings.
 ///
 /// ```no_run
 /// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
@@ -18,17 +19,18 @@ use crate::options::with_blanks;
 /// ```
 #[calls(configuration, noun = "configuration")]
 impl Configuration {
-    /// A setting: text, a number, true or false; `null` if it is not set.
+    /// Gets the value of a setting. The value is a string, a number or a boolean, or `null` if it is not set.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) lists the names if there is none like this.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the setting does not exist. The error lists the valid names.
     #[get("maas/", op = "get_config")]
     pub async fn get(&self, name: &str) -> Result<Value, Error>;
 
-    /// Changes a setting; empty text clears it. Several values, e.g. of `ntp_servers`, can be given as a list.
+    /// Changes a setting. An empty string clears it. Pass a list for a setting with several values, such as
+    /// `ntp_servers`.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no such setting, or the value does not fit.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the setting does not exist or the value is invalid.
     #[post("maas/", op = "set_config", administrator, idempotent)]
     pub async fn set(&self, name: &str, #[written(with_blanks)] value: Value) -> Result<(), Error>;
 }

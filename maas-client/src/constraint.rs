@@ -1,4 +1,4 @@
-//! What the disks and interfaces of a machine must be like, in MAAS's own grammar.
+//! Storage and interface constraints for selecting machines.
 
 use std::{collections::BTreeMap, fmt, str::FromStr};
 
@@ -10,10 +10,11 @@ use serde_json::Map;
 
 use crate::{Fabric, LinkMode, Space, Subnet};
 
-/// A disk that a machine must have.
+/// A storage constraint: a disk that a machine must have to match.
 ///
 /// ```
-/// use maas_client::DiskConstraint;
+/// # mod palette_maas { pub use maas_client as maas; }
+/// use palette_maas::maas::DiskConstraint;
 ///
 /// let disk = DiskConstraint::new().label("root").min_size_gb(50.0).tags(["ssd"]);
 /// assert_eq!(disk.to_string(), "root:50(ssd)");
@@ -22,18 +23,19 @@ use crate::{Fabric, LinkMode, Space, Subnet};
 /// ```
 #[options(finish = conditions)]
 pub struct DiskConstraint {
-    /// A name by which the answer to an allocation tells which disk it is.
+    /// A label that identifies the matching disk in the allocation response.
     pub label: Option<String>,
-    /// At least this size, in GB (10⁹ bytes).
+    /// Minimum disk size, in GB (10⁹ bytes).
     pub min_size_gb: f64,
-    /// All of these tags, e.g. `ssd`.
+    /// Tags that the disk must have, such as `ssd`. All must match.
     pub tags: Vec<String>,
 }
 
-/// An interface that a machine must have.
+/// An interface constraint: a network interface that a machine must have to match.
 ///
 /// ```
-/// use maas_client::InterfaceConstraint;
+/// # mod palette_maas { pub use maas_client as maas; }
+/// use palette_maas::maas::InterfaceConstraint;
 ///
 /// let interface = InterfaceConstraint::new().label("nic0").space("dmz").min_link_speed(10_000);
 /// assert_eq!(interface.to_string(), "nic0:space=dmz,link_speed=10000");
@@ -42,32 +44,32 @@ pub struct DiskConstraint {
 /// ```
 #[options(finish = conditions)]
 pub struct InterfaceConstraint {
-    /// A name by which the answer to an allocation tells which interface it is.
+    /// A label that identifies the matching interface in the allocation response.
     pub label: String,
-    /// Its name, e.g. `eth0`.
+    /// The name that the interface must have, such as `eth0`.
     pub name: Option<String>,
-    /// On a subnet of this space, by name.
+    /// The name of the space that the interface must be connected to.
     #[of(Space)]
     pub space: Option<String>,
-    /// On this fabric, by name.
+    /// The name of the fabric that the interface must be on.
     #[of(Fabric)]
     pub fabric: Option<String>,
-    /// On a fabric of this class.
+    /// The class of the fabric that the interface must be on.
     pub fabric_class: Option<String>,
-    /// On this subnet, by number or network.
+    /// The ID or CIDR of the subnet that the interface must be on.
     #[of(Subnet)]
     pub subnet: Option<String>,
-    /// On the subnet of this network, e.g. `10.10.0.0/24`.
+    /// The CIDR of the subnet that the interface must be on, such as `10.10.0.0/24`.
     pub subnet_cidr: Option<String>,
-    /// With this address.
+    /// An IP address that the interface must have.
     pub ip: Option<String>,
-    /// With a VLAN of this tag on the wire.
+    /// The 802.1Q VLAN ID (VID) that the interface must be on.
     pub vid: Option<u32>,
-    /// `unconfigured` for one without an address: MAAS looks for no other mode.
+    /// Set to `unconfigured` to match an interface with no IP address. MAAS supports no other mode here.
     pub mode: Option<LinkMode>,
-    /// With this tag.
+    /// A tag that the interface must have.
     pub tag: Option<String>,
-    /// At least so fast a connection, in Mbit/s.
+    /// Minimum link speed, in Mbit/s.
     #[wire("link_speed")]
     pub min_link_speed: Option<u32>,
 }
@@ -208,7 +210,7 @@ fn unreadable(text: &str, like: &str) -> Error {
     Error::invalid_input(format!("`{text}` is no constraint like `{like}`"))
 }
 
-/// Reads `root:50(ssd,nvme)`; label and tags may be missing.
+/// Parses a constraint such as `root:50(ssd,nvme)`. The label and tags are optional.
 impl FromStr for DiskConstraint {
     type Err = Error;
 
@@ -233,7 +235,7 @@ impl FromStr for DiskConstraint {
     }
 }
 
-/// Reads `nic0:space=dmz,link_speed=10000`.
+/// Parses a constraint such as `nic0:space=dmz,link_speed=10000`.
 impl FromStr for InterfaceConstraint {
     type Err = Error;
 

@@ -1,4 +1,4 @@
-//! Controllers: nodes on which MAAS itself runs.
+//! Rack and region controllers.
 
 use bytes::Bytes;
 use sdk_transport::{
@@ -12,132 +12,132 @@ use crate::{
     interface::mac_address,
 };
 
-/// A controller: a node on which a part of MAAS runs.
+/// A rack or region controller: a node that runs MAAS services.
 #[model(key = "system_id", names(Controller))]
 pub struct Controller {
-    /// The key: six characters that never change.
+    /// The system ID: a permanent six-character identifier.
     pub system_id: String,
-    /// The name without domain.
+    /// The hostname, without the domain.
     pub hostname: String,
-    /// The name with domain.
+    /// The fully qualified domain name.
     pub fqdn: String,
-    /// Free text.
+    /// A description of the controller.
     pub description: String,
-    /// The DNS domain.
+    /// The DNS domain of the controller.
     pub domain: Option<Domain>,
-    /// The version of MAAS that runs on it.
+    /// The MAAS version that the controller runs.
     pub version: Option<String>,
-    /// What runs on it; of rack controllers only.
+    /// The services on the controller and their status. Rack controllers only.
     pub service_set: Vec<Service>,
-    /// The UUID that the firmware tells.
+    /// The hardware UUID reported by the firmware.
     pub hardware_uuid: Option<String>,
-    /// What the firmware says about the hardware.
+    /// Hardware details reported by the firmware, such as vendor, model and serial number.
     pub hardware_info: HardwareInfo,
-    /// The type of the latest event.
+    /// The type of the controller's most recent event.
     pub status_action: Option<String>,
-    /// The availability zone.
+    /// The availability zone of the controller.
     pub zone: Option<Zone>,
-    /// Tags.
+    /// The tags of the controller.
     pub tag_names: Vec<String>,
-    /// The architecture, e.g. `amd64/generic`.
+    /// The architecture, such as `amd64/generic`.
     pub architecture: Option<String>,
-    /// Processor cores.
+    /// The number of CPU cores.
     pub cpu_count: u32,
-    /// The processor's speed, in MHz; 0 if unknown.
+    /// The CPU speed, in MHz, or 0 if unknown.
     pub cpu_speed: u32,
-    /// Memory, in MiB.
+    /// The amount of memory, in MiB.
     pub memory: u64,
-    /// Swap space, in bytes; `None` for the default.
+    /// The swap size, in bytes. `None` means the default size.
     pub swap_size: Option<u64>,
-    /// The operating system, e.g. `ubuntu`.
+    /// The operating system, such as `ubuntu`.
     pub osystem: String,
-    /// The release, e.g. `jammy`.
+    /// The OS release, such as `jammy`.
     pub distro_series: String,
-    /// How it is switched, e.g. `ipmi` or `manual`; empty if not configured.
+    /// The power driver, such as `ipmi` or `manual`. Empty if power control is not configured.
     pub power_type: String,
-    /// Whether it is on.
+    /// The power state of the controller.
     pub power_state: PowerState,
-    /// Its addresses.
+    /// The IP addresses of the controller.
     pub ip_addresses: Vec<String>,
-    /// Network interfaces.
+    /// The network interfaces of the controller.
     pub interface_set: Vec<Interface>,
-    /// The latest commissioning.
+    /// The ID of the most recent commissioning script set.
     pub current_commissioning_result_id: Option<i64>,
-    /// The latest installation.
+    /// The ID of the most recent installation script set.
     pub current_installation_result_id: Option<i64>,
-    /// The latest hardware tests.
+    /// The ID of the most recent hardware test script set.
     pub current_testing_result_id: Option<i64>,
-    /// How commissioning ended.
+    /// The status of the commissioning scripts.
     pub commissioning_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `commissioning_status`.
     pub commissioning_status_name: String,
-    /// How the hardware tests ended.
+    /// The overall status of the hardware tests.
     pub testing_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `testing_status`.
     pub testing_status_name: String,
-    /// How the processor's tests ended.
+    /// The status of the CPU tests.
     pub cpu_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `cpu_test_status`.
     pub cpu_test_status_name: String,
-    /// How the memory's tests ended.
+    /// The status of the memory tests.
     pub memory_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `memory_test_status`.
     pub memory_test_status_name: String,
-    /// How the network's tests ended.
+    /// The status of the network tests.
     pub network_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `network_test_status`.
     pub network_test_status_name: String,
-    /// How the disks' tests ended.
+    /// The status of the storage tests.
     pub storage_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `storage_test_status`.
     pub storage_test_status_name: String,
-    /// How the interfaces' tests ended.
+    /// The status of the network interface tests.
     pub interface_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `interface_test_status`.
     pub interface_test_status_name: String,
-    /// How all other tests ended.
+    /// The status of the tests that are in no other category.
     pub other_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `other_test_status`.
     pub other_test_status_name: String,
-    /// What kind of node it is: 2 is a rack controller, 3 a region controller, 4 both.
+    /// The node type: 2 for a rack controller, 3 for a region controller, 4 for both.
     pub node_type: i64,
-    /// The same as the server shows it.
+    /// The display name of `node_type`.
     pub node_type_name: String,
-    /// Its path on the server.
+    /// The API path of the controller.
     pub resource_uri: String,
 }
 
-/// What to change of a controller.
+/// The fields to update on a controller.
 #[options]
 pub struct UpdateController {
-    /// Free text.
+    /// A description of the controller.
     pub description: Patch<String>,
-    /// The DNS domain, by name; of rack controllers only.
+    /// The name of the DNS domain. Rack controllers only.
     #[of(Domain)]
     pub domain: Option<String>,
-    /// The availability zone, by name.
+    /// The name of the availability zone.
     #[of(Zone)]
     pub zone: Option<String>,
-    /// How it is switched, e.g. `ipmi`.
+    /// The power driver, such as `ipmi`.
     pub power_type: Option<String>,
-    /// The parameters of that.
+    /// The parameters of the power driver, such as the BMC address and credentials.
     pub power_parameters: Option<PowerParameters>,
-    /// Whether to take them unchecked.
+    /// Whether to skip validation of the power parameters.
     pub power_parameters_skip_check: Option<bool>,
 }
 
-/// Rack controllers, which serve machines with DHCP, images and power.
+/// Manages rack controllers, which provide DHCP, boot images and power control for machines.
 #[calls(rack_controllers, noun = "rack_controller")]
 impl RackControllers {
-    /// The rack controllers that the filter lets through.
+    /// Lists the rack controllers that match the filter.
     #[get("rackcontrollers/")]
     pub async fn list(&self, filter: &MachineFilter) -> Result<List<Controller>, Error>;
 
-    /// One rack controller.
+    /// Gets a rack controller.
     #[get("rackcontrollers/{system_id}/")]
     pub async fn get(&self, #[of(Controller)] system_id: &str) -> Result<Controller, Error>;
 
-    /// Changes a rack controller.
+    /// Updates a rack controller.
     #[put("rackcontrollers/{system_id}/", administrator)]
     pub async fn update(
         &self,
@@ -145,10 +145,11 @@ impl RackControllers {
         options: &UpdateController,
     ) -> Result<Controller, Error>;
 
-    /// Forgets a rack controller; one that runs comes back. Answers whether there was one.
+    /// Removes a rack controller from MAAS. A controller that is still running registers again. Returns whether it
+    /// existed.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if a VLAN needs it for DHCP and `force` is not set.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the controller serves DHCP for a VLAN and `force` is not set.
     #[delete("rackcontrollers/{system_id}/", administrator)]
     pub async fn delete(
         &self,
@@ -156,21 +157,22 @@ impl RackControllers {
         force: Option<bool>,
     ) -> Result<bool, Error>;
 
-    /// What `lshw` and `lldp` reported, in BSON with these two fields.
+    /// Gets the `lshw` and LLDP output for the rack controller. The result is a BSON document with the fields `lshw`
+    /// and `lldp`.
     #[get("rackcontrollers/{system_id}/", op = "details")]
     pub async fn details(&self, #[of(Controller)] system_id: &str) -> Result<Bytes, Error>;
 
-    /// How a rack controller is switched, passwords included.
+    /// Gets the power parameters of a rack controller, including passwords.
     #[get("rackcontrollers/{system_id}/", op = "power_parameters", administrator)]
     pub async fn power_parameters(
         &self,
         #[of(Controller)] system_id: &str,
     ) -> Result<PowerParameters, Error>;
 
-    /// Asks the power controller whether it is on.
+    /// Queries the BMC for the rack controller's power state.
     ///
     /// # Errors
-    /// [`Unavailable`](crate::ErrorKind::Unavailable) if the power controller cannot be reached.
+    /// [`Unavailable`](crate::ErrorKind::Unavailable) if the BMC is unreachable.
     #[get(
         "rackcontrollers/{system_id}/",
         op = "query_power_state",
@@ -181,7 +183,7 @@ impl RackControllers {
         #[of(Controller)] system_id: &str,
     ) -> Result<PowerState, Error>;
 
-    /// Switches it on.
+    /// Powers on a rack controller.
     #[post("rackcontrollers/{system_id}/", op = "power_on", administrator)]
     pub async fn power_on(
         &self,
@@ -189,7 +191,7 @@ impl RackControllers {
         options: &PowerOnOptions,
     ) -> Result<Controller, Error>;
 
-    /// Switches it off. Nothing is answered if nothing was switched.
+    /// Powers off a rack controller. Returns `None` if MAAS took no power action.
     #[post("rackcontrollers/{system_id}/", op = "power_off", administrator)]
     pub async fn power_off(
         &self,
@@ -197,7 +199,7 @@ impl RackControllers {
         options: &PowerOffOptions,
     ) -> Result<Option<Controller>, Error>;
 
-    /// Begins hardware tests.
+    /// Starts hardware tests on a rack controller.
     #[post("rackcontrollers/{system_id}/", op = "test", administrator)]
     pub async fn test(
         &self,
@@ -205,10 +207,10 @@ impl RackControllers {
         options: &TestOptions,
     ) -> Result<Controller, Error>;
 
-    /// Lets it pass although tests failed.
+    /// Overrides failed hardware tests so that the controller can be used.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) if none did.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if no test has failed.
     #[post(
         "rackcontrollers/{system_id}/",
         op = "override_failed_testing",
@@ -220,7 +222,7 @@ impl RackControllers {
         comment: Option<&str>,
     ) -> Result<Controller, Error>;
 
-    /// Stops its tests.
+    /// Aborts the hardware tests that are running on a rack controller.
     #[post("rackcontrollers/{system_id}/", op = "abort", administrator)]
     pub async fn abort(
         &self,
@@ -228,15 +230,15 @@ impl RackControllers {
         comment: Option<&str>,
     ) -> Result<Controller, Error>;
 
-    /// The images that it has, as it tells them.
+    /// Lists the boot images that a rack controller reports.
     ///
     /// # Errors
-    /// [`Unavailable`](crate::ErrorKind::Unavailable) if it is not connected.
+    /// [`Unavailable`](crate::ErrorKind::Unavailable) if the rack controller is not connected.
     #[get("rackcontrollers/{system_id}/", op = "list_boot_images", administrator)]
     pub async fn list_boot_images(&self, #[of(Controller)] system_id: &str)
     -> Result<Value, Error>;
 
-    /// Lets it fetch the images of the region.
+    /// Starts syncing boot images from the region to a rack controller.
     #[post(
         "rackcontrollers/{system_id}/",
         op = "import_boot_images",
@@ -245,7 +247,7 @@ impl RackControllers {
     )]
     pub async fn import_boot_images(&self, #[of(Controller)] system_id: &str) -> Result<(), Error>;
 
-    /// Lets all rack controllers fetch the images of the region.
+    /// Starts syncing boot images from the region to all rack controllers.
     #[post(
         "rackcontrollers/",
         op = "import_boot_images",
@@ -254,11 +256,11 @@ impl RackControllers {
     )]
     pub async fn import_all_boot_images(&self) -> Result<(), Error>;
 
-    /// The ways in which nodes can be switched, with their parameters.
+    /// Lists the supported power drivers and their parameters.
     #[get("rackcontrollers/", op = "describe_power_types", administrator)]
     pub async fn power_types(&self) -> Result<List<PowerType>, Error>;
 
-    /// How several rack controllers are switched, by system id; passwords included.
+    /// Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
     #[get("rackcontrollers/", op = "power_parameters", administrator)]
     pub async fn all_power_parameters(
         &self,
@@ -267,14 +269,14 @@ impl RackControllers {
         system_ids: Option<Vec<String>>,
     ) -> Result<PowerParameters, Error>;
 
-    /// Whether a rack controller has this MAC address.
+    /// Checks whether a rack controller has this MAC address.
     #[get("rackcontrollers/", op = "is_registered")]
     pub async fn is_registered(
         &self,
         #[spelt(mac_address)] mac_address: &str,
     ) -> Result<bool, Error>;
 
-    /// Puts rack controllers into an availability zone.
+    /// Moves rack controllers to an availability zone.
     #[post("rackcontrollers/", op = "set_zone", administrator, idempotent)]
     pub async fn set_zone(
         &self,
@@ -285,18 +287,18 @@ impl RackControllers {
     ) -> Result<(), Error>;
 }
 
-/// Region controllers, which hold the database and answer the API.
+/// Manages region controllers, which serve the MAAS API and maintain its database.
 #[calls(region_controllers, noun = "region_controller")]
 impl RegionControllers {
-    /// The region controllers that the filter lets through.
+    /// Lists the region controllers that match the filter.
     #[get("regioncontrollers/")]
     pub async fn list(&self, filter: &MachineFilter) -> Result<List<Controller>, Error>;
 
-    /// One region controller.
+    /// Gets a region controller.
     #[get("regioncontrollers/{system_id}/")]
     pub async fn get(&self, #[of(Controller)] system_id: &str) -> Result<Controller, Error>;
 
-    /// Changes a region controller.
+    /// Updates a region controller.
     #[put("regioncontrollers/{system_id}/", administrator)]
     pub async fn update(
         &self,
@@ -304,7 +306,8 @@ impl RegionControllers {
         options: &UpdateController,
     ) -> Result<Controller, Error>;
 
-    /// Forgets a region controller; one that runs comes back. Answers whether there was one.
+    /// Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
+    /// existed.
     #[delete("regioncontrollers/{system_id}/", administrator)]
     pub async fn delete(
         &self,
@@ -312,11 +315,12 @@ impl RegionControllers {
         force: Option<bool>,
     ) -> Result<bool, Error>;
 
-    /// What `lshw` and `lldp` reported, in BSON with these two fields.
+    /// Gets the `lshw` and LLDP output for the region controller. The result is a BSON document with the fields `lshw`
+    /// and `lldp`.
     #[get("regioncontrollers/{system_id}/", op = "details")]
     pub async fn details(&self, #[of(Controller)] system_id: &str) -> Result<Bytes, Error>;
 
-    /// How a region controller is switched, passwords included.
+    /// Gets the power parameters of a region controller, including passwords.
     #[get(
         "regioncontrollers/{system_id}/",
         op = "power_parameters",
@@ -327,14 +331,14 @@ impl RegionControllers {
         #[of(Controller)] system_id: &str,
     ) -> Result<PowerParameters, Error>;
 
-    /// Whether a region controller has this MAC address.
+    /// Checks whether a region controller has this MAC address.
     #[get("regioncontrollers/", op = "is_registered")]
     pub async fn is_registered(
         &self,
         #[spelt(mac_address)] mac_address: &str,
     ) -> Result<bool, Error>;
 
-    /// Puts region controllers into an availability zone.
+    /// Moves region controllers to an availability zone.
     #[post("regioncontrollers/", op = "set_zone", administrator, idempotent)]
     pub async fn set_zone(
         &self,

@@ -1,4 +1,4 @@
-//! Pieces of the DHCP server's configuration.
+//! DHCP snippets: custom fragments of `dhcpd.conf`.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -8,82 +8,82 @@ use sdk_transport::{
 
 use crate::{Controller, Device, IpRange, Machine, Subnet};
 
-/// An earlier text of a snippet.
+/// A revision of a DHCP snippet's content.
 #[model(key = "id")]
 pub struct DhcpSnippetRevision {
-    /// The number.
+    /// The ID of the revision.
     pub id: i64,
-    /// The text.
+    /// The snippet content in this revision.
     pub value: String,
-    /// When it came.
+    /// When the revision was created.
     pub created: Option<Timestamp>,
 }
 
-/// A piece of the DHCP server's configuration.
+/// A DHCP snippet: a custom fragment of the DHCP server's configuration.
 #[model(key = "id")]
 pub struct DhcpSnippet {
-    /// The number.
+    /// The ID of the DHCP snippet.
     pub id: i64,
-    /// The name.
+    /// The name of the DHCP snippet.
     pub name: String,
-    /// Free text.
+    /// A description of the DHCP snippet.
     pub description: String,
-    /// The text, as in `dhcpd.conf`.
+    /// The snippet content, in `dhcpd.conf` syntax.
     pub value: String,
-    /// Whether it is used.
+    /// Whether the DHCP snippet is enabled.
     pub enabled: bool,
-    /// Whether it holds everywhere.
+    /// Whether the snippet applies globally instead of to one subnet or node.
     pub global_snippet: bool,
-    /// The subnet that it is for.
+    /// The subnet that the snippet applies to.
     pub subnet: Option<Subnet>,
-    /// The machine that it is for.
+    /// The machine that the snippet applies to.
     pub node: Option<Machine>,
-    /// The range that it is for. MAAS up to 3.8 does not tell.
+    /// The IP range that the snippet applies to. MAAS 3.8 and older do not return it.
     pub iprange: Option<IpRange>,
-    /// Its texts, the newest first.
+    /// The revisions of the DHCP snippet, newest first.
     pub history: Vec<DhcpSnippetRevision>,
-    /// Its path on the server.
+    /// The API path of the DHCP snippet.
     pub resource_uri: String,
 }
 
-/// Beside name and text, what a new snippet has.
+/// Optional settings for a new DHCP snippet.
 #[options]
 pub struct CreateDhcpSnippet {
-    /// Free text.
+    /// A description of the DHCP snippet.
     pub description: Option<String>,
-    /// Whether it is used. Default true.
+    /// Whether the DHCP snippet is enabled. Default: true.
     pub enabled: Option<bool>,
-    /// The machine that it is for, by system id.
+    /// The system ID of the machine that the snippet applies to.
     #[of(Machine, Device, Controller)]
     pub node: Option<String>,
-    /// The subnet that it is for.
+    /// The subnet that the snippet applies to.
     #[of(Subnet)]
     pub subnet: Option<Key>,
-    /// The range that it is for, by number, beside the range's subnet.
+    /// The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet.
     #[of(IpRange)]
     pub iprange: Option<i64>,
-    /// Whether it holds everywhere.
+    /// Whether the snippet applies globally instead of to one subnet or node.
     pub global_snippet: Option<bool>,
 }
 
-/// What to change of a snippet.
+/// The fields to update on a DHCP snippet.
 #[options]
 pub struct UpdateDhcpSnippet {
-    /// A new name.
+    /// The new name of the DHCP snippet.
     pub name: Option<String>,
-    /// A new text; the old one stays in its history.
+    /// The new content. The previous content stays in the revision history.
     pub value: Option<String>,
-    /// Free text.
+    /// A description of the DHCP snippet.
     pub description: Patch<String>,
-    /// Whether it is used.
+    /// Whether the DHCP snippet is enabled.
     pub enabled: Option<bool>,
-    /// The machine that it is for, by system id.
+    /// The system ID of the machine that the snippet applies to.
     #[of(Machine, Device, Controller)]
     pub node: Patch<String>,
-    /// The subnet that it is for.
+    /// The subnet that the snippet applies to.
     #[of(Subnet)]
     pub subnet: Patch<Key>,
-    /// Whether it holds everywhere.
+    /// Whether the snippet applies globally instead of to one subnet or node.
     pub global_snippet: Option<bool>,
 }
 
@@ -95,21 +95,21 @@ fn is_cleared<T>(patch: &Patch<T>, text: impl Fn(&T) -> &str) -> bool {
     }
 }
 
-/// Pieces of the DHCP server's configuration.
+/// Manages DHCP snippets, which are custom fragments of `dhcpd.conf`.
 #[calls(dhcp_snippets, noun = "dhcp_snippet")]
 impl DhcpSnippets {
-    /// All snippets.
+    /// Lists all DHCP snippets.
     #[get("dhcp-snippets/")]
     pub async fn list(&self) -> Result<List<DhcpSnippet>, Error>;
 
-    /// One snippet.
+    /// Gets a DHCP snippet.
     #[get("dhcp-snippets/{dhcp_snippet}/")]
     pub async fn get(&self, #[of(DhcpSnippet)] dhcp_snippet: i64) -> Result<DhcpSnippet, Error>;
 
-    /// Creates a snippet with this text, as in `dhcpd.conf`.
+    /// Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the DHCP server does not understand it.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the DHCP server rejects the snippet.
     #[post("dhcp-snippets/", administrator)]
     pub async fn create(
         &self,
@@ -118,11 +118,12 @@ impl DhcpSnippets {
         options: &CreateDhcpSnippet,
     ) -> Result<DhcpSnippet, Error>;
 
-    /// Changes a snippet. Needs an administrator. It is for the node or for the subnet that was given last; without both it holds everywhere.
+    /// Updates a DHCP snippet. Requires admin permissions. The snippet applies to the node or subnet that was set most
+    /// recently, or globally if it has neither.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such snippet, [`BadRequest`](crate::ErrorKind::BadRequest) if the DHCP server does not
-    /// understand it.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the snippet does not exist.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the DHCP server rejects it.
     pub async fn update(
         &self,
         #[of(DhcpSnippet)] dhcp_snippet: i64,
@@ -154,7 +155,8 @@ impl DhcpSnippets {
         options: &UpdateDhcpSnippet,
     ) -> Result<DhcpSnippet, Error>;
 
-    /// Goes back to an earlier text: to the revision of this number, or so many steps (`-1`).
+    /// Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
+    /// `-1`.
     #[post("dhcp-snippets/{dhcp_snippet}/", op = "revert", administrator)]
     pub async fn revert(
         &self,
@@ -162,7 +164,7 @@ impl DhcpSnippets {
         #[of(DhcpSnippetRevision)] to: i64,
     ) -> Result<DhcpSnippet, Error>;
 
-    /// Deletes a snippet. Answers whether there was one.
+    /// Deletes a DHCP snippet. Returns whether it existed.
     #[delete("dhcp-snippets/{dhcp_snippet}/", administrator)]
     pub async fn delete(&self, #[of(DhcpSnippet)] dhcp_snippet: i64) -> Result<bool, Error>;
 }

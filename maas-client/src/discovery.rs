@@ -1,4 +1,4 @@
-//! What rack controllers saw on the network.
+//! Network discovery: hosts that rack controllers have observed.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -8,123 +8,120 @@ use sdk_transport::{
 
 use crate::{Reference, interface::mac_address};
 
-/// The interface of a rack controller that saw something.
+/// The rack controller interface that observed a host.
 #[model]
 pub struct Observer {
-    /// The rack controller's system id.
+    /// The system ID of the rack controller.
     pub system_id: String,
-    /// The rack controller's name.
+    /// The hostname of the rack controller.
     pub hostname: String,
-    /// The interface's number.
+    /// The ID of the interface.
     pub interface_id: i64,
     /// The interface's name.
     pub interface_name: String,
 }
 
-/// A neighbour: something that a rack controller saw on the network.
+/// A host (neighbour) that a rack controller observed on the network.
 #[model(key = "discovery_id")]
 pub struct Discovery {
-    /// The key, made of address and MAC address.
+    /// The ID of the discovery, derived from its IP and MAC addresses.
     pub discovery_id: String,
-    /// The address.
+    /// The observed IP address.
     pub ip: String,
-    /// The MAC address.
+    /// The observed MAC address.
     pub mac_address: String,
-    /// Who made the card, as its MAC address tells.
+    /// The NIC vendor, derived from the MAC address.
     pub mac_organization: Option<String>,
-    /// The name, if it reported one.
+    /// The hostname, if the host announced one.
     pub hostname: Option<String>,
     /// The fabric's name.
     pub fabric_name: String,
-    /// The VLAN's tag on the wire.
+    /// The 802.1Q VLAN ID (VID).
     pub vid: Option<i64>,
-    /// When it was last seen.
+    /// When the host was last observed.
     pub last_seen: Option<Timestamp>,
-    /// Who saw it.
+    /// The rack controller interface that observed the host.
     pub observer: Observer,
-    /// Its path on the server.
+    /// The API path of the discovery.
     pub resource_uri: String,
 }
 
-/// How a search of the network began.
+/// The result of starting a network scan.
 #[model]
 pub struct ScanResult {
-    /// The outcome in words.
+    /// A human-readable summary of the result.
     pub result: String,
-    /// The rack controllers that were asked.
+    /// The rack controllers that were asked to scan.
     pub scan_attempted_on: Vec<Reference>,
-    /// Those that began.
+    /// The rack controllers that started the scan.
     pub scan_started_on: Vec<Reference>,
-    /// Those that refused.
+    /// The rack controllers that failed to start the scan.
     pub scan_failed_on: Vec<Reference>,
-    /// Those that cannot be reached.
+    /// The rack controllers that were unreachable.
     pub failed_to_connect_to: Vec<Reference>,
-    /// Those that did not answer in time.
+    /// The rack controllers that did not respond in time.
     pub rpc_call_timed_out_on: Vec<Reference>,
-    /// What went wrong.
+    /// The error messages from the rack controllers.
     pub failures: Vec<String>,
 }
 
-/// What to forget. Needs at least one of them.
+/// The discovery data to clear. Set at least one field.
 #[options]
 pub struct ClearDiscoveries {
-    /// Names that mDNS reported.
+    /// Whether to clear hostnames learned through mDNS.
     pub mdns: Option<bool>,
-    /// Neighbours.
+    /// Whether to clear observed neighbours.
     pub neighbours: Option<bool>,
-    /// Both.
+    /// Whether to clear both mDNS hostnames and neighbours.
     pub all: Option<bool>,
 }
 
-/// How to search the network.
+/// Options for a network scan.
 #[options]
 pub struct ScanOptions {
-    /// The networks, e.g. `10.10.0.0/24`. Default: all where active discovery is on.
+    /// The CIDRs to scan, such as `10.10.0.0/24`. Default: all subnets with active discovery enabled.
     pub cidr: Option<Vec<String>>,
-    /// Whether to search without any network given, which means all of them.
+    /// Whether to scan all networks when no CIDR is given.
     pub force: Option<bool>,
-    /// Whether to use `ping` although `nmap` is there.
+    /// Whether to use `ping` even if `nmap` is installed.
     pub always_use_ping: Option<bool>,
-    /// Whether to go slowly, for weak switches.
+    /// Whether to scan slowly, to reduce the load on network switches.
     pub slow: Option<bool>,
-    /// How many searches run at once.
+    /// The number of concurrent scan threads.
     pub threads: Option<u32>,
 }
 
-/// What rack controllers saw on the network.
+/// Manages network discovery, which records hosts that rack controllers observe.
 #[calls(discoveries, noun = "discovery")]
 impl Discoveries {
-    /// Everything that was seen.
+    /// Lists all discovered hosts.
     #[get("discovery/")]
     pub async fn list(&self) -> Result<List<Discovery>, Error>;
 
-    /// One neighbour.
+    /// Gets a discovered host.
     #[get("discovery/{discovery}/")]
     pub async fn get(&self, #[of(Discovery)] discovery: &str) -> Result<Discovery, Error>;
 
-    /// Neighbours whose address MAAS does not know.
+    /// Lists discovered hosts whose IP address is unknown to MAAS.
     #[get("discovery/", op = "by_unknown_ip")]
     pub async fn by_unknown_ip(&self) -> Result<List<Discovery>, Error>;
 
-    /// Neighbours whose MAC address MAAS does not know.
+    /// Lists discovered hosts whose MAC address is unknown to MAAS.
     #[get("discovery/", op = "by_unknown_mac")]
     pub async fn by_unknown_mac(&self) -> Result<List<Discovery>, Error>;
 
-    /// Neighbours of which MAAS knows neither.
+    /// Lists discovered hosts whose IP and MAC addresses are both unknown to MAAS.
     #[get("discovery/", op = "by_unknown_ip_and_mac")]
     pub async fn by_unknown_ip_and_mac(&self) -> Result<List<Discovery>, Error>;
 
-    /// Forgets what was seen.
+    /// Clears discovery data.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if nothing is chosen.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if no option is set.
     #[post("discovery/", op = "clear", administrator, idempotent)]
     pub async fn clear(&self, options: &ClearDiscoveries) -> Result<(), Error>;
 
-    /// Forgets one neighbour. Answers whether there was one.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Deletes one discovered host. Returns whether it existed.
     pub async fn delete(&self, mac_address: &str, ip: &str) -> Result<bool, Error> {
         match self.clear_one(mac_address, ip).await {
             Ok(()) => Ok(true),
@@ -147,7 +144,7 @@ impl Discoveries {
         ip: &str,
     ) -> Result<(), Error>;
 
-    /// Lets the rack controllers search the network. It goes on after the answer.
+    /// Starts a network scan on the rack controllers. Returns while the scan is still running.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if no network is given and `force` is not set.

@@ -1,4 +1,4 @@
-//! Which disk is meant, whatever the kernel calls it today.
+//! Stable disk identity, independent of kernel device names.
 
 use std::{fmt, str::FromStr};
 
@@ -9,25 +9,27 @@ use crate::BlockDevice;
 /// Where the kernel's own device manager names disks by what they say of themselves.
 const BY_ID: &str = "/dev/disk/by-id/";
 
-/// What tells a disk from all others. Its name does not: each commissioning names disks as the kernel finds them then, so that
-/// `sdb` may be another one next time.
+/// A stable identifier for a disk, made up of its serial number, model and persistent path.
 ///
-/// As text it is one line for notes, such as `serial=s4ev-1 model=samsung_ssd_860 id_path=/dev/disk/by-id/wwn-0x5000c5003d66`,
-/// which can be parsed again.
+/// Device names are not stable: after recommissioning, `sdb` may be a different disk.
+///
+/// An identity converts to and from one line of text, which you can store in a workload annotation. For example:
+/// `serial=s4ev-1 model=samsung_ssd_860 id_path=/dev/disk/by-id/wwn-0x5000c5003d66`.
 ///
 /// ```
-/// use maas_client::{BlockDevice, DiskIdentity};
+/// # mod palette_maas { pub use maas_client as maas; }
+/// use palette_maas::maas::{BlockDevice, DiskIdentity};
 ///
 /// # fn main() -> Result<(), maas_client::Error> {
 /// let mut disk = BlockDevice::default();
 /// disk.name = "sdc".to_owned();
 /// disk.serial = Some("S4EV-1".to_owned());
 /// disk.id_path = Some("/dev/disk/by-id/wwn-0x5000c5003d66".to_owned());
-/// let note = disk.identity().map(|identity| identity.to_string()).unwrap_or_default();
+/// let stored = disk.identity().map(|identity| identity.to_string()).unwrap_or_default();
 ///
-/// // Commissioned anew, it has another name.
+/// // After recommissioning, the disk has a different name.
 /// disk.name = "sdb".to_owned();
-/// let identity: DiskIdentity = note.parse()?;
+/// let identity: DiskIdentity = stored.parse()?;
 /// assert_eq!(identity.find(&[disk])?.map(|disk| disk.name.as_str()), Some("sdb"));
 /// # Ok(())
 /// # }
@@ -40,8 +42,9 @@ pub struct DiskIdentity {
 }
 
 impl DiskIdentity {
-    /// From what MAAS, a person or another tool says of a disk: the model, the serial number and a lasting path (`id_path`).
-    /// `None` if that would fit any disk of its kind: a model alone, or a path with the kernel's name such as `/dev/sdb`.
+    /// Creates an identity from a disk's model, serial number and persistent path (`id_path`).
+    ///
+    /// Returns `None` if the values do not identify one disk, such as a model alone or a kernel path like `/dev/sdb`.
     pub fn new(model: Option<&str>, serial: Option<&str>, id_path: Option<&str>) -> Option<Self> {
         let serial = serial.and_then(plain);
         // Some controllers say `0000` or `-` for a disk without a serial number.
@@ -54,7 +57,7 @@ impl DiskIdentity {
         })
     }
 
-    /// The number that the maker gave the disk (WWN), in hexadecimal digits, if the path contains it.
+    /// Returns the disk's World Wide Name (WWN) in hexadecimal, if the path contains one.
     pub fn wwn(&self) -> Option<&str> {
         let path = self.id_path.as_deref()?.strip_prefix(BY_ID)?;
         // udev names one disk in several ways; which of them a tool finds first may change.
@@ -64,8 +67,10 @@ impl DiskIdentity {
             .filter(|digits| digits.bytes().all(|it| it.is_ascii_hexdigit()))
     }
 
-    /// Whether both are about one disk: the serial number, the WWN or else the path is the same, and nothing that both know
-    /// is different. Spaces and capitals do not matter.
+    /// Returns whether two identities refer to the same disk.
+    ///
+    /// They do if the serial number, the WWN or, failing those, the path matches, and no value that both have differs.
+    /// Whitespace and case are ignored.
     pub fn is_same(&self, other: &Self) -> bool {
         let models = both(self.model.as_deref(), other.model.as_deref());
         let serials = both(self.serial.as_deref(), other.serial.as_deref());
@@ -77,10 +82,10 @@ impl DiskIdentity {
         serials.or(numbers).or_else(paths) == Some(true)
     }
 
-    /// The disk among these, such as a machine's `physicalblockdevice_set`; `None` if it is not there.
+    /// Finds this disk in a list, such as a machine's `physicalblockdevice_set`. Returns `None` if no disk matches.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) if several fit, so that nobody can tell which one is meant.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if more than one disk matches.
     pub fn find<'a>(&self, disks: &'a [BlockDevice]) -> Result<Option<&'a BlockDevice>, Error> {
         let is_it = |disk: &&BlockDevice| disk.identity().is_some_and(|it| self.is_same(&it));
         let found: Vec<_> = disks.iter().filter(is_it).collect();
@@ -133,8 +138,8 @@ fn lasting(path: &str) -> Option<String> {
 }
 
 impl BlockDevice {
-    /// What tells this disk from all others; `None` for a disk that is known by its name alone, as virtual ones without a
-    /// serial number are, and for what is made of disks.
+    /// Returns the stable identity of this disk. Returns `None` for a device built on other disks, and for a disk that
+    /// has only a name, such as a virtual disk without a serial number.
     pub fn identity(&self) -> Option<DiskIdentity> {
         let [model, serial, path] =
             [&self.model, &self.serial, &self.id_path].map(|text| text.as_deref());

@@ -1,4 +1,4 @@
-//! Records in DNS that are no addresses.
+//! DNS records other than address records.
 
 use sdk_transport::{
     Error, List,
@@ -7,55 +7,55 @@ use sdk_transport::{
 
 use crate::Domain;
 
-/// A record in DNS that is no address, such as `CNAME`, `MX`, `SRV` or `TXT`.
+/// A DNS record other than an address record, such as `CNAME`, `MX`, `SRV` or `TXT`.
 #[model(key = "id")]
 pub struct DnsRecord {
-    /// The number.
+    /// The ID of the DNS record.
     pub id: i64,
-    /// The name with its domain.
+    /// The fully qualified domain name.
     pub fqdn: String,
-    /// The type.
+    /// The record type, such as `CNAME` or `TXT`.
     pub rrtype: String,
-    /// The data.
+    /// The record data.
     pub rrdata: String,
-    /// The time to live, in seconds; `None` for the domain's.
+    /// The TTL, in seconds. `None` means the domain's TTL.
     pub ttl: Option<i64>,
-    /// Its path on the server.
+    /// The API path of the DNS record.
     pub resource_uri: String,
 }
 
-/// Which records to list.
+/// A filter for listing DNS records.
 #[options(filter)]
 pub struct DnsRecordFilter {
-    /// The name with its domain.
+    /// Only records with this fully qualified domain name.
     pub fqdn: Option<String>,
-    /// The domain, by name.
+    /// Only records in the domain with this name.
     #[of(Domain)]
     pub domain: Option<String>,
-    /// The name without its domain.
+    /// Only records with this name, without the domain.
     pub name: Option<String>,
-    /// The type.
+    /// Only records of this type, such as `CNAME`.
     pub rrtype: Option<String>,
 }
 
-/// What to change of a record.
+/// The fields to update on a DNS record.
 #[options]
 pub struct UpdateDnsRecord {
-    /// The type.
+    /// The record type, such as `CNAME` or `TXT`.
     pub rrtype: Option<String>,
-    /// The data.
+    /// The record data.
     pub rrdata: Option<String>,
-    /// The time to live, in seconds.
+    /// The TTL, in seconds.
     pub ttl: Option<u32>,
 }
 
-/// Records in DNS that are no addresses.
+/// Manages DNS records other than address records, such as CNAME, MX, SRV and TXT.
 #[calls(dns_records, noun = "dns_record")]
 impl DnsRecords {
-    /// The records that the filter lets through.
+    /// Lists the DNS records that match the filter.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such domain.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the domain does not exist.
     pub async fn list(&self, filter: &DnsRecordFilter) -> Result<List<DnsRecord>, Error> {
         let mut filter = filter.clone();
         if let Some(fqdn) = &filter.fqdn
@@ -69,15 +69,15 @@ impl DnsRecords {
     #[get("dnsresourcerecords/", called = "list")]
     async fn read_all(&self, filter: &DnsRecordFilter) -> Result<List<DnsRecord>, Error>;
 
-    /// One record.
+    /// Gets a DNS record.
     #[get("dnsresourcerecords/{dns_record}/")]
     pub async fn get(&self, #[of(DnsRecord)] dns_record: i64) -> Result<DnsRecord, Error>;
 
-    /// Creates a record: name with domain, type, data, and perhaps a time to live in seconds. Needs an administrator.
+    /// Creates a DNS record. `ttl` is optional and in seconds. Requires admin permissions.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the data does not fit the type, [`NotFound`](crate::ErrorKind::NotFound)
-    /// if there is no such domain.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the data is invalid for the record type.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the domain does not exist.
     pub async fn create(
         &self,
         fqdn: &str,
@@ -101,7 +101,7 @@ impl DnsRecords {
         ttl: Option<u32>,
     ) -> Result<DnsRecord, Error>;
 
-    /// Changes a record.
+    /// Updates a DNS record.
     #[put("dnsresourcerecords/{dns_record}/", administrator)]
     pub async fn update(
         &self,
@@ -109,7 +109,7 @@ impl DnsRecords {
         options: &UpdateDnsRecord,
     ) -> Result<DnsRecord, Error>;
 
-    /// Deletes a record. Answers whether there was one.
+    /// Deletes a DNS record. Returns whether it existed.
     #[delete("dnsresourcerecords/{dns_record}/", administrator)]
     pub async fn delete(&self, #[of(DnsRecord)] dns_record: i64) -> Result<bool, Error>;
 }

@@ -1,4 +1,4 @@
-//! Names in DNS and the addresses they lead to.
+//! DNS resources: DNS names and their IP addresses.
 
 use sdk_transport::{
     Error, List, Patch,
@@ -10,89 +10,89 @@ use crate::{
     options::{CommaList, addresses},
 };
 
-/// A record of a name.
+/// A DNS record that belongs to a DNS resource.
 #[model]
 pub struct ResourceRecord {
-    /// The type, e.g. `A`, `CNAME` or `TXT`.
+    /// The record type, such as `A`, `CNAME` or `TXT`.
     pub rrtype: String,
-    /// The data.
+    /// The record data.
     pub rrdata: String,
-    /// The time to live, in seconds; `None` for the domain's.
+    /// The TTL, in seconds. `None` means the domain's TTL.
     pub ttl: Option<i64>,
-    /// The system id of the node that the name belongs to.
+    /// The system ID of the node that the name belongs to.
     pub system_id: Option<String>,
-    /// What kind of node that is; 0 is a machine.
+    /// The type of the node that the name belongs to. 0 is a machine.
     pub node_type: Option<i64>,
-    /// The number of the user who reserved the address.
+    /// The ID of the user who reserved the IP address.
     pub user_id: Option<i64>,
-    /// The number of the name.
+    /// The ID of the DNS resource.
     pub dnsresource_id: Option<i64>,
-    /// The number of the record.
+    /// The ID of the DNS record.
     pub dnsdata_id: Option<i64>,
 }
 
-/// A name in DNS.
+/// A DNS resource: a DNS name with its IP addresses and other records.
 #[model(key = "id")]
 pub struct DnsResource {
-    /// The number; -1 if MAAS made it for a machine.
+    /// The ID of the DNS resource, or -1 if MAAS generated the name for a machine.
     pub id: i64,
-    /// The name with its domain.
+    /// The fully qualified domain name.
     pub fqdn: String,
-    /// The time to live of its addresses, in seconds; `None` for the domain's.
+    /// The TTL of the address records, in seconds. `None` means the domain's TTL.
     pub address_ttl: Option<i64>,
-    /// Its addresses.
+    /// The IP addresses that the name resolves to.
     pub ip_addresses: Vec<IpAddress>,
-    /// Its other records.
+    /// The records other than address records.
     pub resource_records: Vec<ResourceRecord>,
-    /// Its path on the server.
+    /// The API path of the DNS resource.
     pub resource_uri: String,
 }
 
-/// Which names to list.
+/// A filter for listing DNS resources.
 #[options(filter)]
 pub struct DnsResourceFilter {
-    /// The name with its domain.
+    /// Only the resource with this fully qualified domain name.
     pub fqdn: Option<String>,
-    /// The domain, by name.
+    /// Only resources in the domain with this name.
     #[of(Domain)]
     pub domain: Option<String>,
-    /// The name without its domain.
+    /// Only resources with this name, without the domain.
     pub name: Option<String>,
-    /// Those with a record of this type.
+    /// Only resources that have a record of this type.
     pub rrtype: Option<String>,
-    /// Whether to list the names of machines as well.
+    /// Whether to include the names that MAAS generates for machines.
     pub all: Option<bool>,
 }
 
-/// What a new name has.
+/// Optional settings for a new DNS resource.
 #[options]
 pub struct CreateDnsResource {
-    /// Its addresses.
+    /// The IP addresses that the name resolves to.
     #[written(addresses)]
     pub ip_addresses: Option<CommaList>,
-    /// The time to live of its addresses, in seconds.
+    /// The TTL of the address records, in seconds.
     pub address_ttl: Option<u32>,
 }
 
-/// What to change of a name.
+/// The fields to update on a DNS resource.
 #[options]
 pub struct UpdateDnsResource {
-    /// The name with its domain.
+    /// The new fully qualified domain name.
     pub fqdn: Option<String>,
-    /// Its addresses.
+    /// The IP addresses that the name resolves to.
     #[written(addresses)]
     pub ip_addresses: Option<CommaList>,
-    /// The time to live of its addresses, in seconds.
+    /// The TTL of the address records, in seconds.
     pub address_ttl: Patch<u32>,
 }
 
-/// Names in DNS and the addresses they lead to.
+/// Manages DNS resources, which map DNS names to IP addresses.
 #[calls(dns_resources, noun = "dns_resource")]
 impl DnsResources {
-    /// The names that the filter lets through.
+    /// Lists the DNS resources that match the filter.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such domain.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the domain does not exist.
     pub async fn list(&self, filter: &DnsResourceFilter) -> Result<List<DnsResource>, Error> {
         let mut filter = filter.clone();
         if let Some(fqdn) = &filter.fqdn
@@ -106,14 +106,15 @@ impl DnsResources {
     #[get("dnsresources/", called = "list")]
     async fn read_all(&self, filter: &DnsResourceFilter) -> Result<List<DnsResource>, Error>;
 
-    /// One name.
+    /// Gets a DNS resource.
     #[get("dnsresources/{dns_resource}/")]
     pub async fn get(&self, #[of(DnsResource)] dns_resource: i64) -> Result<DnsResource, Error>;
 
-    /// Creates a name, e.g. `www.example.com` or `*.example.com`, with its addresses. Needs an administrator.
+    /// Creates a DNS name, such as `www.example.com` or `*.example.com`, with its IP addresses. Requires admin
+    /// permissions.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such domain.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the domain does not exist.
     pub async fn create(
         &self,
         fqdn: &str,
@@ -129,7 +130,7 @@ impl DnsResources {
     #[post("dnsresources/", administrator, called = "create")]
     async fn add(&self, fqdn: &str, options: &CreateDnsResource) -> Result<DnsResource, Error>;
 
-    /// Changes a name.
+    /// Updates a DNS resource.
     #[put("dnsresources/{dns_resource}/", administrator)]
     pub async fn update(
         &self,
@@ -137,7 +138,7 @@ impl DnsResources {
         options: &UpdateDnsResource,
     ) -> Result<DnsResource, Error>;
 
-    /// Deletes a name with its records. Answers whether there was one.
+    /// Deletes a DNS resource and its records. Returns whether it existed.
     #[delete("dnsresources/{dns_resource}/", administrator)]
     pub async fn delete(&self, #[of(DnsResource)] dns_resource: i64) -> Result<bool, Error>;
 }

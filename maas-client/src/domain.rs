@@ -11,43 +11,44 @@ use crate::{Client, options::CommaList};
 /// A DNS domain.
 #[model(key = "name")]
 pub struct Domain {
-    /// The number. The default domain has 0.
+    /// The ID of the domain. The default domain has ID 0.
     pub id: i64,
-    /// The name.
+    /// The name of the domain.
     pub name: String,
-    /// The time to live of its records, in seconds; `None` for the server's default.
+    /// The default TTL of the domain's records, in seconds. `None` means the MAAS default.
     pub ttl: Option<i64>,
-    /// Whether MAAS answers for it.
+    /// Whether MAAS is authoritative for the domain.
     pub authoritative: bool,
-    /// How many records it has.
+    /// The number of DNS records in the domain.
     pub resource_record_count: i64,
-    /// Whether new machines come into it.
+    /// Whether this is the default domain for new machines.
     pub is_default: bool,
-    /// Its path on the server.
+    /// The API path of the domain.
     pub resource_uri: String,
 }
 
-/// Beside its name, what a new domain has.
+/// Optional settings for a new domain.
 #[options]
 pub struct CreateDomain {
-    /// Whether MAAS answers for it. Default true.
+    /// Whether MAAS is authoritative for the domain. Default: true.
     pub authoritative: Option<bool>,
-    /// The time to live of its records, in seconds.
+    /// The default TTL of the domain's records, in seconds.
     pub ttl: Option<u32>,
-    /// The servers that are asked instead, if MAAS does not answer for it.
+    /// The DNS servers to forward queries to if MAAS is not authoritative for the domain.
     pub forward_dns_servers: Option<CommaList>,
 }
 
-/// What to change of a domain.
+/// The fields to update on a domain.
 #[options(finish = takes_no_server_away)]
 pub struct UpdateDomain {
-    /// A new name.
+    /// The new name of the domain.
     pub name: Option<String>,
-    /// Whether MAAS answers for it.
+    /// Whether MAAS is authoritative for the domain.
     pub authoritative: Option<bool>,
-    /// The time to live of its records, in seconds; cleared, the server's default.
+    /// The default TTL of the domain's records, in seconds. Clear it to use the MAAS default.
     pub ttl: Patch<u32>,
-    /// More servers that are asked instead, if MAAS does not answer for it. MAAS takes none away.
+    /// DNS servers to add as forwarders, used if MAAS is not authoritative for the domain. MAAS cannot remove
+    /// forwarders.
     pub forward_dns_servers: Patch<CommaList>,
 }
 
@@ -83,25 +84,25 @@ impl Client {
     }
 }
 
-/// DNS domains. One is named by its number or its name.
+/// Manages DNS domains. Identify a domain by ID or name.
 #[calls(domains, noun = "domain")]
 impl Domains {
-    /// All domains.
+    /// Lists all domains.
     #[get("domains/")]
     pub async fn list(&self) -> Result<List<Domain>, Error>;
 
-    /// One domain.
+    /// Gets a domain.
     #[get("domains/{domain}/")]
     pub async fn get(&self, #[of(Domain)] domain: impl Into<Key>) -> Result<Domain, Error>;
 
     /// Creates a domain.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if there is one of this name.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the name is in use.
     #[post("domains/", administrator)]
     pub async fn create(&self, name: &str, options: &CreateDomain) -> Result<Domain, Error>;
 
-    /// Changes a domain.
+    /// Updates a domain.
     #[put("domains/{domain}/", administrator)]
     pub async fn update(
         &self,
@@ -109,22 +110,22 @@ impl Domains {
         options: &UpdateDomain,
     ) -> Result<Domain, Error>;
 
-    /// Lets new machines come into this domain.
+    /// Sets the default domain for new machines.
     #[post("domains/{domain}/", op = "set_default", administrator, idempotent)]
     pub async fn set_default(&self, #[of(Domain)] domain: impl Into<Key>) -> Result<Domain, Error>;
 
-    /// Sets the serial number that all zones have next.
+    /// Sets the next SOA serial number for all DNS zones.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it is not between 1 and 4294967295.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the serial number is not between 1 and 4294967295.
     #[post("domains/", op = "set_serial", administrator, idempotent)]
     pub async fn set_serial(&self, serial: u32) -> Result<(), Error>;
 
-    /// Deletes a domain without records. Answers whether there was one.
+    /// Deletes a domain that has no records. Returns whether it existed.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) for the default domain, [`ServerError`](crate::ErrorKind::ServerError) if it
-    /// still has records.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the domain is the default domain.
+    /// [`ServerError`](crate::ErrorKind::ServerError) if it still has records.
     #[delete("domains/{domain}/", administrator)]
     pub async fn delete(&self, #[of(Domain)] domain: impl Into<Key>) -> Result<bool, Error>;
 }

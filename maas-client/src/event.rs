@@ -1,4 +1,4 @@
-//! Events: what happened to machines.
+//! The MAAS event log.
 
 use std::fmt;
 
@@ -10,29 +10,29 @@ use sdk_transport::{
 
 use crate::{Controller, Device, Machine, Zone, interface::mac_address};
 
-/// Something that happened.
+/// An entry in the MAAS event log.
 #[model]
 pub struct Event {
-    /// The number; later events have larger ones.
+    /// The ID of the event. IDs increase over time.
     pub id: i64,
-    /// The type, e.g. `Deployed` or `Node changed status`.
+    /// The event type, such as `Deployed` or `Node changed status`.
     #[wire("type")]
     pub kind: String,
-    /// `DEBUG`, `INFO`, `WARNING`, `ERROR`, `CRITICAL` or `AUDIT`.
+    /// The log level: `DEBUG`, `INFO`, `WARNING`, `ERROR`, `CRITICAL` or `AUDIT`.
     pub level: String,
-    /// What happened, in words; may be empty.
+    /// The event message. May be empty.
     pub description: String,
-    /// The system id of the node; empty if there is none.
+    /// The system ID of the node. Empty if the event is not about a node.
     pub node: String,
     /// The node's hostname.
     pub hostname: String,
-    /// The user who caused it.
+    /// The user who caused the event.
     pub username: String,
-    /// When.
+    /// When the event occurred.
     pub created: Option<Timestamp>,
 }
 
-/// Type and description, e.g. `Node changed status: From 'Allocated' to 'Deploying'`.
+/// Formats the type and description, as in `Node changed status: From 'Allocated' to 'Deploying'`.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         sdk_transport::write_escaped!(f, "{}", self.kind)?;
@@ -43,63 +43,65 @@ impl fmt::Display for Event {
     }
 }
 
-/// Some events, the newest first.
+/// One page of events, newest first.
 #[model]
 pub struct EventPage {
-    /// How many there are on this page.
+    /// The number of events on this page.
     pub count: u64,
-    /// The events.
+    /// The events on this page, newest first.
     pub events: Vec<Event>,
-    /// Where newer ones are; never empty.
+    /// The URI of the page with newer events. Always set.
     pub next_uri: Option<String>,
-    /// Where older ones are; `None` at the end.
+    /// The URI of the page with older events. `None` on the last page.
     pub prev_uri: Option<String>,
 }
 
-/// Which events to ask for.
+/// A filter for querying the event log.
 #[options(filter)]
 pub struct EventFilter {
-    /// The node's hostname.
+    /// Only events for nodes with these hostnames.
     pub hostname: Option<Vec<String>>,
-    /// The node's system id.
+    /// Only events for nodes with these system IDs.
     #[wire("id")]
     #[of(Machine, Device, Controller)]
     pub system_id: Option<Vec<String>>,
-    /// The MAC address of any interface of the node.
+    /// Only events for nodes that have one of these MAC addresses.
     #[spelt(mac_address)]
     pub mac_address: Option<Vec<String>>,
-    /// The availability zone, by name.
+    /// Only events for nodes in these availability zones.
     #[of(Zone)]
     pub zone: Option<Vec<String>>,
-    /// The name that was given when the machine was allocated.
+    /// Only events for machines that were allocated with this agent name.
     pub agent_name: Option<String>,
-    /// The user who caused it.
+    /// Only events caused by this user.
     pub owner: Option<String>,
-    /// This level or above. Default `INFO`.
+    /// Minimum log level. Default: `INFO`.
     pub level: Option<String>,
-    /// At most so many. Default 100, at most 1000.
+    /// Maximum number of events to return, up to 1000. Default: 100.
     pub limit: Option<u32>,
-    /// Only events with a larger number.
+    /// Only events with an ID greater than this.
     pub after: Option<i64>,
-    /// Only events with a smaller number.
+    /// Only events with an ID less than this.
     pub before: Option<i64>,
 }
 
-/// Events: what happened to machines.
+/// Queries the MAAS event log.
 #[calls(events, noun = "event")]
 impl Events {
-    /// One page of events, the newest first. It costs the server some 10 ms, so a cursor (`after` the largest number
-    /// seen so far) is a cheap way to learn of changes.
+    /// Gets one page of events, newest first.
+    ///
+    /// A query takes MAAS about 10 ms. To poll cheaply for changes, set `after` to the highest event ID that you have
+    /// seen.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) for an unknown level or a limit above 1000.
     #[get("events/", op = "query")]
     pub async fn query(&self, filter: &EventFilter) -> Result<EventPage, Error>;
 
-    /// The newest events that the filter lets through: a page of them.
+    /// Lists the newest events that match the filter. Returns only the first page.
     ///
     /// # Errors
-    /// As [`Events::query`].
+    /// The same errors as [`Events::query`].
     pub async fn list(&self, filter: &EventFilter) -> Result<List<Event>, Error> {
         let page = self.query(filter).await?;
         Ok(List::new(page.events, Vec::new()))

@@ -1,4 +1,4 @@
-//! Fabrics: switches that carry the same VLANs.
+//! Fabrics: groups of switches that carry the same VLANs.
 
 use sdk_transport::{
     Error, List,
@@ -8,40 +8,40 @@ use sdk_transport::{
 
 use crate::{Client, Vlan, Vlans};
 
-/// A fabric: switches that carry the same VLANs.
+/// A fabric: a group of interconnected switches that carry the same VLANs.
 #[model(key = "name")]
 pub struct Fabric {
-    /// The number.
+    /// The ID of the fabric.
     pub id: i64,
-    /// The name.
+    /// The name of the fabric.
     pub name: String,
-    /// A class of the user's choice, e.g. `10g`.
+    /// A user-defined fabric class, such as `10g`.
     pub class_type: Option<String>,
-    /// Its VLANs.
+    /// The VLANs of the fabric.
     pub vlans: Vec<Vlan>,
-    /// Its path on the server.
+    /// The API path of the fabric.
     pub resource_uri: String,
 }
 
-/// What a fabric is to have.
+/// Settings for creating or updating a fabric.
 #[options]
 pub struct FabricOptions {
-    /// The name. Default: `fabric-` and the number.
+    /// The name of the fabric. Default: `fabric-` followed by its ID.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the fabric.
     pub description: Option<String>,
-    /// A class of the user's choice, e.g. `10g`.
+    /// A user-defined fabric class, such as `10g`.
     pub class_type: Option<String>,
 }
 
-/// Fabrics. One is named by its number or its name.
+/// Manages fabrics. Identify a fabric by ID or name.
 #[calls(fabrics, noun = "fabric")]
 impl Fabrics {
-    /// All fabrics with their VLANs.
+    /// Lists all fabrics with their VLANs.
     #[get("fabrics/")]
     pub async fn list(&self) -> Result<List<Fabric>, Error>;
 
-    /// One fabric.
+    /// Gets a fabric.
     #[get("fabrics/{fabric}/")]
     pub async fn get(&self, #[of(Fabric)] fabric: impl Into<Key>) -> Result<Fabric, Error>;
 
@@ -52,7 +52,7 @@ impl Fabrics {
     #[post("fabrics/", administrator)]
     pub async fn create(&self, options: &FabricOptions) -> Result<Fabric, Error>;
 
-    /// Changes a fabric.
+    /// Updates a fabric.
     #[put("fabrics/{fabric}/", administrator)]
     pub async fn update(
         &self,
@@ -60,15 +60,15 @@ impl Fabrics {
         options: &FabricOptions,
     ) -> Result<Fabric, Error>;
 
-    /// Deletes a fabric without subnets and interfaces. Answers whether there was one.
+    /// Deletes a fabric that has no subnets or interfaces. Returns whether it existed.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) names what is still there.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the fabric is still in use. The error lists what uses it.
     #[delete("fabrics/{fabric}/", administrator)]
     pub async fn delete(&self, #[of(Fabric)] fabric: impl Into<Key>) -> Result<bool, Error>;
 }
 
-/// One fabric, by its number or its name. Nothing is sent until one of its calls is made.
+/// A handle for one fabric, identified by ID or name. Creating the handle does not send a request.
 ///
 /// ```no_run
 /// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
@@ -86,7 +86,7 @@ pub struct FabricHandle {
 }
 
 impl Client {
-    /// One fabric, by its number or its name.
+    /// Returns a handle for the fabric with this ID or name.
     pub fn fabric(&self, fabric: impl Into<Key>) -> FabricHandle {
         FabricHandle {
             client: self.clone(),
@@ -96,10 +96,10 @@ impl Client {
 }
 
 impl FabricHandle {
-    /// Its VLANs. Their calls follow without `.await`: `.vlans().create(…)`.
+    /// Lists the fabric's VLANs when awaited. Omit `.await` to chain another VLAN call, as in `.vlans().create(…)`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such fabric.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the fabric does not exist.
     pub fn vlans(&self) -> Parts<List<Vlan>, Vlans> {
         let vlans = self.client.vlans(self.fabric.clone());
         Parts::new(vlans.list(), vlans)

@@ -1,4 +1,4 @@
-//! Files that users keep on the server.
+//! Per-user file storage in MAAS.
 
 use bytes::Bytes;
 use sdk_transport::{
@@ -8,45 +8,45 @@ use sdk_transport::{
 
 use crate::UserData;
 
-/// A file that a user keeps on the server. Each user has files of their own.
+/// A file that a user has stored in MAAS. Each user has a separate set of files.
 #[model(key = "filename")]
 pub struct File {
-    /// The name; it may have slashes.
+    /// The file name. May contain slashes.
     pub filename: String,
-    /// The address under which anybody gets it without a key.
+    /// A URI from which anyone can download the file without an API key.
     pub anon_resource_uri: String,
-    /// The content in base64; not in lists.
+    /// The file content, base64-encoded. Not included in list results.
     pub content: Option<String>,
-    /// Its path on the server.
+    /// The API path of the file.
     pub resource_uri: String,
 }
 
-/// The user's own files.
+/// Manages the files that the current user has stored in MAAS.
 #[calls(files, noun = "file")]
 impl Files {
-    /// All files, or those whose names begin with `prefix`.
+    /// Lists your files, optionally only those whose names start with `prefix`.
     #[get("files/")]
     pub async fn list(&self, prefix: Option<&str>) -> Result<List<File>, Error>;
 
-    /// One file with its content in base64; [`Files::read`] gives the bytes.
+    /// Gets a file with its base64-encoded content. Use [`Files::read`] to get the raw bytes.
     #[get("files/{+filename}/")]
     pub async fn get(&self, #[of(File)] filename: &str) -> Result<File, Error>;
 
-    /// The content of a file.
+    /// Downloads the content of a file.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none of this name.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the file does not exist.
     #[get("files/", op = "get")]
     pub async fn read(&self, #[of(File)] filename: &str) -> Result<Bytes, Error>;
 
-    /// The content of a file by the secret key in its `anon_resource_uri`, without credentials.
+    /// Downloads a file without credentials, using the secret key in its `anon_resource_uri`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the file does not exist.
     #[get("files/", op = "get_by_key", anonymous)]
     pub async fn read_by_key(&self, key: &str) -> Result<Bytes, Error>;
 
-    /// Stores a file of at most 10 MiB. One of the same name is replaced.
+    /// Uploads a file of at most 10 MiB. Replaces an existing file with the same name.
     #[post("files/", files, idempotent)]
     pub async fn create(
         &self,
@@ -54,10 +54,7 @@ impl Files {
         #[wire("file")] content: UserData,
     ) -> Result<(), Error>;
 
-    /// Deletes a file. Answers whether there was one.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Deletes a file. Returns whether it existed.
     pub async fn delete(&self, #[of(File)] filename: &str) -> Result<bool, Error> {
         // A path has no place for `a//b` and `..`.
         if filename

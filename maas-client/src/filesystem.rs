@@ -2,26 +2,26 @@
 
 use sdk_transport::definition::{model, options};
 
-/// A filesystem.
+/// A filesystem on a block device or partition, or a special filesystem such as `tmpfs`.
 #[model]
 pub struct Filesystem {
-    /// Its type, e.g. `ext4`, `fat32`, `lvm-pv`, `tmpfs`.
+    /// The filesystem type, such as `ext4`, `fat32`, `lvm-pv` or `tmpfs`.
     pub fstype: String,
-    /// The label.
+    /// The filesystem label.
     pub label: Option<String>,
-    /// The UUID.
+    /// The UUID of the filesystem.
     pub uuid: Option<String>,
-    /// Where it is mounted.
+    /// The mount point.
     pub mount_point: Option<String>,
-    /// Options of the mount.
+    /// The mount options, as in `/etc/fstab`.
     pub mount_options: Option<String>,
 }
 
-/// How to format a device.
+/// Options for formatting a block device or partition.
 #[options]
 pub struct FormatOptions {
-    /// The UUID. Default: a new one.
+    /// The UUID of the filesystem. Default: a generated UUID.
     pub uuid: Option<String>,
-    /// The label.
+    /// The filesystem label.
     pub label: Option<String>,
 }

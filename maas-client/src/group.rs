@@ -1,4 +1,4 @@
-//! Groups of users and what they may do.
+//! User groups and their entitlements.
 
 use sdk_transport::{
     Error, List,
@@ -10,60 +10,60 @@ use crate::User;
 /// A group of users.
 #[model(key = "id")]
 pub struct Group {
-    /// The number.
+    /// The ID of the group.
     pub id: i64,
-    /// The name.
+    /// The name of the group.
     pub name: String,
-    /// Free text.
+    /// A description of the group.
     pub description: String,
-    /// Its path on the server.
+    /// The API path of the group.
     pub resource_uri: String,
 }
 
-/// A user in a group.
+/// A member of a user group.
 #[model(key = "username", names(User))]
 pub struct GroupMember {
-    /// The user's name.
+    /// The username.
     pub username: String,
-    /// The mail address.
+    /// The user's email address.
     pub email: String,
 }
 
-/// Something that the users of a group may do.
+/// A permission granted to the members of a group.
 #[model]
 pub struct Entitlement {
-    /// What it is about: `maas` (everything) or `pool`.
+    /// The scope of the permission: `maas` (global) or `pool` (one resource pool).
     pub resource_type: String,
-    /// The number of the resource pool; 0 for `maas`.
+    /// The ID of the resource pool, or 0 if `resource_type` is `maas`.
     pub resource_id: i64,
-    /// What may be done, e.g. `can_deploy_machines`.
+    /// The name of the permission, such as `can_deploy_machines`.
     pub entitlement: String,
 }
 
-/// Beside its name, what a new group has.
+/// Optional settings for a new group.
 #[options]
 pub struct CreateGroup {
-    /// Free text.
+    /// A description of the group.
     pub description: Option<String>,
 }
 
-/// What to change of a group.
+/// The fields to update on a group.
 #[options]
 pub struct UpdateGroup {
-    /// A new name.
+    /// The new name of the group.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the group.
     pub description: Option<String>,
 }
 
-/// Groups of users.
+/// Manages user groups and their entitlements.
 #[calls(groups, noun = "group")]
 impl Groups {
-    /// All groups.
+    /// Lists all groups.
     #[get("groups/", since = "3.8", administrator)]
     pub async fn list(&self) -> Result<List<Group>, Error>;
 
-    /// One group.
+    /// Gets a group.
     #[get("groups/{group}/", since = "3.8", administrator)]
     pub async fn get(&self, #[of(Group)] group: i64) -> Result<Group, Error>;
 
@@ -71,7 +71,7 @@ impl Groups {
     #[post("groups/", administrator, since = "3.8")]
     pub async fn create(&self, name: &str, options: &CreateGroup) -> Result<Group, Error>;
 
-    /// Changes a group.
+    /// Updates a group.
     #[put("groups/{group}/", administrator, since = "3.8")]
     pub async fn update(
         &self,
@@ -79,18 +79,18 @@ impl Groups {
         options: &UpdateGroup,
     ) -> Result<Group, Error>;
 
-    /// Deletes a group. Answers whether there was one.
+    /// Deletes a group. Returns whether it existed.
     #[delete("groups/{group}/", administrator, since = "3.8")]
     pub async fn delete(&self, #[of(Group)] group: i64) -> Result<bool, Error>;
 
-    /// The users in a group.
+    /// Lists the members of a group.
     #[get("groups/{group}/", op = "list_members", since = "3.8", administrator)]
     pub async fn members(&self, #[of(Group)] group: i64) -> Result<List<GroupMember>, Error>;
 
-    /// Puts a user into a group.
+    /// Adds a user to a group.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) if the user is in it already.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if the user is already a member.
     #[post("groups/{group}/", op = "add_member", administrator, since = "3.8")]
     pub async fn add_member(
         &self,
@@ -98,7 +98,7 @@ impl Groups {
         #[of(User)] username: &str,
     ) -> Result<(), Error>;
 
-    /// Takes a user out of a group.
+    /// Removes a user from a group.
     #[post("groups/{group}/", op = "remove_member", administrator, since = "3.8")]
     pub async fn remove_member(
         &self,
@@ -106,7 +106,7 @@ impl Groups {
         #[of(User)] username: &str,
     ) -> Result<(), Error>;
 
-    /// What the users of a group may do.
+    /// Lists the entitlements (permissions) of a group.
     #[get(
         "groups/{group}/",
         op = "list_entitlements",
@@ -115,10 +115,11 @@ impl Groups {
     )]
     pub async fn entitlements(&self, #[of(Group)] group: i64) -> Result<List<Entitlement>, Error>;
 
-    /// Allows the users of a group something: for everything (`maas`, 0) or for a resource pool (`pool` and its number).
+    /// Grants an entitlement to a group. For a global entitlement, pass the resource type `maas` and ID 0. For a
+    /// resource pool, pass `pool` and the pool's ID.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no such entitlement.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the entitlement does not exist.
     #[post(
         "groups/{group}/",
         op = "add_entitlement",
@@ -133,10 +134,10 @@ impl Groups {
         entitlement: &str,
     ) -> Result<(), Error>;
 
-    /// Takes such a permission away.
+    /// Revokes an entitlement from a group.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no such entitlement.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the entitlement does not exist.
     #[post(
         "groups/{group}/",
         op = "remove_entitlement",

@@ -1,4 +1,4 @@
-//! Network interfaces.
+//! Network interfaces and their subnet links.
 
 use std::collections::BTreeMap;
 
@@ -25,322 +25,326 @@ pub(crate) fn mac_address(text: &str) -> String {
     pairs.join(":")
 }
 
-/// What an interface is.
+/// The type of a network interface.
 #[open_enum]
 pub enum InterfaceType {
-    /// A network card's port.
+    /// A physical NIC port.
     Physical = "physical",
-    /// Several ports as one.
+    /// A bond of several interfaces.
     Bond = "bond",
-    /// A bridge.
+    /// A network bridge.
     Bridge = "bridge",
-    /// A VLAN on another interface.
+    /// A tagged VLAN interface on top of another interface.
     Vlan = "vlan",
-    /// A second name of another interface.
+    /// An alias of another interface.
     Alias = "alias",
-    /// Seen on the network, not modelled.
+    /// An interface that was observed on the network but is not modelled in MAAS.
     #[default]
     Unknown = "unknown",
 }
 
-/// How an interface gets its address on a subnet.
+/// How an interface is assigned an IP address on a subnet.
 #[open_enum]
 pub enum LinkMode {
-    /// A free address, given at deployment.
+    /// MAAS assigns a free IP address at deployment.
     Auto = "auto",
-    /// By DHCP.
+    /// The interface gets its IP address through DHCP.
     Dhcp = "dhcp",
-    /// A fixed address.
+    /// The interface has a static IP address.
     Static = "static",
-    /// None: the interface is only brought up.
+    /// The interface is brought up without an IP address.
     #[default]
     LinkUp = "link_up",
 }
 
-/// An interface's connection to a subnet.
+/// A link between an interface and a subnet, with its IP configuration.
 #[model(key = "id")]
 pub struct Link {
-    /// The number.
+    /// The ID of the link.
     pub id: i64,
-    /// How the address is got.
+    /// How the IP address is assigned.
     pub mode: LinkMode,
-    /// The address, if there is one.
+    /// The IP address, if one is assigned.
     pub ip_address: Option<String>,
-    /// The subnet, unless the interface is only brought up.
+    /// The linked subnet. May be absent if the mode is `link_up`.
     pub subnet: Option<Subnet>,
 }
 
-/// An address that commissioning found on an interface.
+/// An IP address that commissioning discovered on an interface.
 #[model]
 pub struct DiscoveredAddress {
-    /// The address.
+    /// The discovered IP address.
     pub ip_address: Option<String>,
-    /// The subnet it belongs to.
+    /// The subnet that contains the address.
     pub subnet: Option<Subnet>,
 }
 
 /// A network interface of a machine.
 #[model(key = "id")]
 pub struct Interface {
-    /// The number.
+    /// The ID of the interface.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The name, e.g. `eth0`.
+    /// The name of the interface, such as `eth0`.
     pub name: String,
-    /// What it is.
+    /// The interface type, such as physical, bond, bridge or VLAN.
     #[wire("type")]
     pub kind: InterfaceType,
-    /// The MAC address.
+    /// The MAC address of the interface.
     pub mac_address: Option<String>,
-    /// The VLAN; `None` when disconnected.
+    /// The VLAN of the interface. `None` if the interface is disconnected.
     pub vlan: Option<Vlan>,
-    /// The names of the interfaces that it is made of.
+    /// The names of the parent interfaces, such as the members of a bond.
     pub parents: Vec<String>,
-    /// The names of the interfaces made of it.
+    /// The names of the interfaces that are built on this one.
     pub children: Vec<String>,
-    /// Tags.
+    /// The tags of the interface.
     pub tags: Vec<String>,
-    /// Whether it is in use.
+    /// Whether the interface is enabled.
     pub enabled: bool,
-    /// Its connections to subnets.
+    /// The subnet links (IP configuration) of the interface.
     pub links: Vec<Link>,
-    /// Parameters of bonds, bridges and others, e.g. `mtu`, `bond_mode`, `bridge_stp`.
+    /// Type-specific parameters, such as `mtu`, `bond_mode` or `bridge_stp`.
     pub params: BTreeMap<String, Value>,
-    /// The addresses that commissioning found.
+    /// The IP addresses that commissioning discovered.
     pub discovered: Vec<DiscoveredAddress>,
-    /// The largest packet, in bytes.
+    /// The effective MTU, in bytes.
     pub effective_mtu: i64,
-    /// The card's maker.
+    /// The NIC vendor.
     pub vendor: Option<String>,
-    /// The card's model.
+    /// The NIC model.
     pub product: Option<String>,
-    /// The card's firmware.
+    /// The NIC firmware version.
     pub firmware_version: Option<String>,
-    /// Whether a cable is plugged in.
+    /// Whether the NIC has a link (a cable is connected).
     pub link_connected: bool,
-    /// The card's speed, in Mbit/s; 0 if unknown.
+    /// The maximum speed of the NIC, in Mbit/s, or 0 if unknown.
     pub interface_speed: i64,
-    /// The speed of the connection, in Mbit/s; 0 if unknown.
+    /// The negotiated link speed, in Mbit/s, or 0 if unknown.
     pub link_speed: i64,
-    /// The number of the NUMA node.
+    /// The index of the NUMA node that the interface is attached to.
     pub numa_node: Option<i64>,
-    /// How many virtual functions the card offers.
+    /// The maximum number of SR-IOV virtual functions that the NIC supports.
     pub sriov_max_vf: i64,
-    /// Its path on the server.
+    /// The API path of the interface.
     pub resource_uri: String,
 }
 
-/// How a bond uses its cards.
+/// The Linux bonding mode.
 #[open_enum]
 pub enum BondMode {
-    /// One card sends at a time; the next takes over when it fails.
+    /// One member is active, and another takes over if it fails.
     #[default]
     ActiveBackup = "active-backup",
-    /// Packets go over the cards in turn.
+    /// Packets are sent over the members in round-robin order.
     BalanceRr = "balance-rr",
-    /// The ends of a connection choose the card.
+    /// A hash of the source and destination selects the member.
     BalanceXor = "balance-xor",
-    /// Everything goes over every card.
+    /// Every packet is sent over all members.
     Broadcast = "broadcast",
-    /// LACP: the switch takes part.
+    /// IEEE 802.3ad link aggregation (LACP). Requires switch support.
     Lacp = "802.3ad",
-    /// What is sent is spread by load.
+    /// Outgoing traffic is balanced across the members by load.
     BalanceTlb = "balance-tlb",
-    /// What is sent and received is spread by load.
+    /// Outgoing and incoming traffic is balanced across the members by load.
     BalanceAlb = "balance-alb",
 }
 
-/// What chooses the card for a connection in a bond.
+/// The transmit hash policy, which selects the bond member for a flow.
 #[open_enum]
 pub enum XmitHashPolicy {
-    /// The MAC addresses.
+    /// Hashes the MAC addresses.
     #[default]
     Layer2 = "layer2",
-    /// MAC and IP addresses.
+    /// Hashes the MAC and IP addresses.
     Layer2And3 = "layer2+3",
-    /// IP addresses and ports.
+    /// Hashes the IP addresses and ports.
     Layer3And4 = "layer3+4",
-    /// The inner MAC and IP addresses of tunnels.
+    /// Hashes the inner MAC and IP addresses of encapsulated traffic.
     Encap2And3 = "encap2+3",
-    /// The inner IP addresses and ports of tunnels.
+    /// Hashes the inner IP addresses and ports of encapsulated traffic.
     Encap3And4 = "encap3+4",
 }
 
-/// What makes a bridge.
+/// The implementation of a network bridge.
 #[open_enum]
 pub enum BridgeType {
-    /// The kernel.
+    /// A standard Linux kernel bridge.
     #[default]
     Standard = "standard",
-    /// Open vSwitch.
+    /// An Open vSwitch bridge.
     Ovs = "ovs",
 }
 
-/// Beside its MAC address, what a new card has.
+/// Optional settings for a new interface.
 #[options]
 pub struct CreatePhysical {
-    /// The name. Default: `eth` and a number.
+    /// The interface name. Default: `eth` followed by a number.
     pub name: Option<String>,
-    /// The number of the VLAN; without one, it is disconnected.
+    /// The MAAS ID of the VLAN. If omitted, the interface is disconnected.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// Tags.
+    /// The tags of the interface.
     pub tags: Option<CommaList>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// Whether it takes IPv6 router advertisements.
+    /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
-    /// Whether it is in use. Default true.
+    /// Whether the interface is enabled. Default: true.
     pub enabled: Option<bool>,
-    /// The number of the NUMA node.
+    /// The index of the NUMA node that the interface is attached to.
     pub numa_node: Option<u32>,
 }
 
-/// Beside its name and cards, what a new bond has.
+/// Optional settings for a new bond.
 #[options]
 pub struct CreateBond {
-    /// The MAC address. Default: that of the first card.
+    /// The MAC address of the bond. Default: the MAC address of its first member.
     #[spelt(mac_address)]
     pub mac_address: Option<String>,
-    /// The number of the VLAN. Default: that of the cards, which must be on the same.
+    /// The MAAS ID of the VLAN. Default: the VLAN of the members, which must all be on the same VLAN.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// Tags.
+    /// The tags of the bond.
     pub tags: Option<CommaList>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// Whether it takes IPv6 router advertisements.
+    /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
-    /// How it uses its cards.
+    /// The bonding mode.
     pub bond_mode: Option<BondMode>,
-    /// How often the cards are looked at, in milliseconds. Default 100.
+    /// The link monitoring interval, in milliseconds. Default: 100.
     pub bond_miimon: Option<u32>,
-    /// How long a card is waited for after it failed, in milliseconds.
+    /// The delay before a bond member is disabled after its link fails, in milliseconds.
     pub bond_downdelay: Option<u32>,
-    /// How long a card is waited for after it came back, in milliseconds.
+    /// The delay before a bond member is enabled after its link recovers, in milliseconds.
     pub bond_updelay: Option<u32>,
-    /// How often LACP speaks: `slow` (the default, every 30 s) or `fast` (every second).
+    /// The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
     pub bond_lacp_rate: Option<String>,
-    /// What chooses the card for a connection.
+    /// The transmit hash policy, which selects the bond member for a flow.
     pub bond_xmit_hash_policy: Option<XmitHashPolicy>,
-    /// How often the neighbours are notified after a change. Default 1.
+    /// The number of gratuitous ARP messages to send after a failover. Default: 1.
     pub bond_num_grat_arp: Option<u32>,
 }
 
-/// Beside what it stands on, what a new bridge has.
+/// Optional settings for a new bridge.
 #[options]
 pub struct CreateBridge {
-    /// The name. MAAS refuses a bridge without one.
+    /// The name of the bridge. Required by MAAS.
     pub name: Option<String>,
-    /// The MAC address. Default: that of the interface below.
+    /// The MAC address of the bridge. Default: the MAC address of the parent interface.
     #[spelt(mac_address)]
     pub mac_address: Option<String>,
-    /// The number of the VLAN. Default: that of the interface below.
+    /// The MAAS ID of the VLAN. Default: the VLAN of the parent interface.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// Tags.
+    /// The tags of the bridge.
     pub tags: Option<CommaList>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// Whether it takes IPv6 router advertisements.
+    /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
-    /// What makes it.
+    /// The bridge type: a standard Linux bridge or Open vSwitch.
     pub bridge_type: Option<BridgeType>,
-    /// Whether it runs the spanning tree protocol.
+    /// Whether to enable the Spanning Tree Protocol (STP) on the bridge.
     pub bridge_stp: Option<bool>,
-    /// The forward delay, in seconds. Default 15.
+    /// The bridge forward delay, in seconds. Default: 15.
     pub bridge_fd: Option<u32>,
 }
 
-/// Beside its VLAN and what it stands on, what a new VLAN interface has.
+/// Optional settings for a new VLAN interface.
 #[options]
 pub struct CreateVlanInterface {
-    /// Tags.
+    /// The tags of the VLAN interface.
     pub tags: Option<CommaList>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// Whether it takes IPv6 router advertisements.
+    /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
 }
 
-/// What to change of an interface. Of a deployed machine only name, MAC address and what is measured can be changed.
+/// The fields to update on an interface. On a deployed machine, only the name, the MAC address and the link status and
+/// speeds can be changed.
 #[options]
 pub struct UpdateInterface {
-    /// A new name.
+    /// The new name of the interface.
     pub name: Option<String>,
-    /// The MAC address.
+    /// The MAC address of the interface.
     #[spelt(mac_address)]
     pub mac_address: Option<String>,
-    /// The number of the VLAN; cleared, it is disconnected.
+    /// The MAAS ID of the VLAN. Clear it to disconnect the interface.
     #[of(Vlan)]
     pub vlan: Patch<i64>,
-    /// Tags.
+    /// The tags of the interface.
     pub tags: Patch<CommaList>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Patch<u32>,
-    /// Whether it takes IPv6 router advertisements.
+    /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
-    /// The numbers of a bond's cards, and from 3.8 on of what is below a bridge.
+    /// The IDs of a bond's member interfaces. In MAAS 3.8 or newer, this can also be the parent of a bridge.
     #[of(Interface)]
     pub parents: Option<Vec<i64>>,
-    /// The number of the interface below a bridge or VLAN.
+    /// The ID of the parent interface of a bridge or VLAN interface.
     // MAAS reads `parent` for a VLAN only.
     #[wire("parents")]
     #[of(Interface)]
     pub parent: Option<i64>,
-    /// How a bond uses its cards.
+    /// The bonding mode.
     pub bond_mode: Option<BondMode>,
-    /// How often a bond's cards are looked at, in milliseconds.
+    /// The link monitoring interval of a bond, in milliseconds.
     pub bond_miimon: Option<u32>,
-    /// How long a card is waited for after it failed, in milliseconds.
+    /// The delay before a bond member is disabled after its link fails, in milliseconds.
     pub bond_downdelay: Option<u32>,
-    /// How long a card is waited for after it came back, in milliseconds.
+    /// The delay before a bond member is enabled after its link recovers, in milliseconds.
     pub bond_updelay: Option<u32>,
-    /// How often LACP speaks: `slow` or `fast`.
+    /// The LACP packet rate: `slow` or `fast`.
     pub bond_lacp_rate: Option<String>,
-    /// What chooses the card for a connection.
+    /// The transmit hash policy, which selects the bond member for a flow.
     pub bond_xmit_hash_policy: Option<XmitHashPolicy>,
-    /// How often the neighbours are notified after a change of a bond.
+    /// The number of gratuitous ARP messages that a bond sends after a failover.
     pub bond_num_grat_arp: Option<u32>,
-    /// What makes a bridge.
+    /// The bridge type: a standard Linux bridge or Open vSwitch.
     pub bridge_type: Option<BridgeType>,
-    /// Whether a bridge runs the spanning tree protocol.
+    /// Whether to enable the Spanning Tree Protocol (STP) on a bridge.
     pub bridge_stp: Option<bool>,
     /// A bridge's forward delay, in seconds.
     pub bridge_fd: Option<u32>,
-    /// Whether a card is in use.
+    /// Whether a physical interface is enabled.
     pub enabled: Option<bool>,
-    /// The number of a card's NUMA node.
+    /// The index of the NUMA node that a physical interface is attached to.
     pub numa_node: Option<u32>,
-    /// Whether a cable is plugged in.
+    /// Whether the NIC has a link (a cable is connected).
     pub link_connected: Option<bool>,
-    /// The card's speed, in Mbit/s.
+    /// The maximum speed of the NIC, in Mbit/s.
     pub interface_speed: Option<u32>,
-    /// The speed of the connection, in Mbit/s.
+    /// The negotiated link speed, in Mbit/s.
     pub link_speed: Option<u32>,
 }
 
-/// Beside its mode, what a link has.
+/// Options for linking an interface to a subnet.
 #[options]
 pub struct LinkOptions {
-    /// The subnet, by number.
+    /// The ID of the subnet.
     #[of(Subnet)]
     pub subnet: Option<i64>,
-    /// The address, for `LinkMode::Static`. Default: a free one.
+    /// The IP address, for `LinkMode::Static`. Default: a free address in the subnet.
     pub ip_address: Option<String>,
-    /// Whether to link although other links are there that this one cannot stand beside.
+    /// Whether to create the link even if it conflicts with existing links on the interface.
     pub force: Option<bool>,
-    /// Whether the subnet's gateway becomes the machine's.
+    /// Whether to use the subnet's gateway as the machine's default gateway.
     pub default_gateway: Option<bool>,
 }
 
-/// The interfaces of a node. One is named by its number or its name. They can be changed while the machine is New, Ready,
-/// Allocated, Broken or after a failed test: by administrators. Those of a device are its owner's, too.
+/// Manages the network interfaces of a node. Identify an interface by ID or name.
+///
+/// Admins can change a machine's interfaces while it is New, Ready, Allocated, Broken or Failed testing. The owner of a
+/// device can also change that device's interfaces.
 ///
 /// ```no_run
+/// # mod palette_maas { pub use maas_client as maas; }
 /// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
-/// use maas_client::{LinkMode, LinkOptions};
+/// use palette_maas::maas::{LinkMode, LinkOptions};
 ///
 /// let interfaces = maas.interfaces("node01");
 /// interfaces.link_subnet("eth1", LinkMode::Auto, &LinkOptions::new().subnet(3)).await?;
@@ -349,16 +353,16 @@ pub struct LinkOptions {
 /// ```
 #[calls(interfaces(#[of(Machine, Device, Controller)] system_id), noun = "interface")]
 impl Interfaces {
-    /// All interfaces of the node.
+    /// Lists all interfaces of the node.
     #[get("nodes/{system_id}/interfaces/")]
     pub async fn list(&self) -> Result<List<Interface>, Error>;
 
-    /// One interface.
+    /// Gets an interface.
     #[get("nodes/{system_id}/interfaces/{interface}/")]
     pub async fn get(&self, #[of(Interface)] interface: impl Into<Key>)
     -> Result<Interface, Error>;
 
-    /// Adds a card that commissioning did not find.
+    /// Adds a physical interface that commissioning did not detect.
     ///
     /// # Errors
     /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if another interface has this MAC address.
@@ -369,10 +373,11 @@ impl Interfaces {
         options: &CreatePhysical,
     ) -> Result<Interface, Error>;
 
-    /// Makes one interface of several cards.
+    /// Creates a bond from several interfaces.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if they are not on the same VLAN, or one has a bond already.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the interfaces are on different VLANs, or one is already in a
+    /// bond.
     #[post("nodes/{system_id}/interfaces/", op = "create_bond", administrator)]
     pub async fn create_bond(
         &self,
@@ -381,7 +386,7 @@ impl Interfaces {
         options: &CreateBond,
     ) -> Result<Interface, Error>;
 
-    /// Puts a bridge on an interface.
+    /// Creates a bridge on an interface.
     #[post("nodes/{system_id}/interfaces/", op = "create_bridge", administrator)]
     pub async fn create_bridge(
         &self,
@@ -389,10 +394,10 @@ impl Interfaces {
         options: &CreateBridge,
     ) -> Result<Interface, Error>;
 
-    /// Puts a tagged VLAN on an interface.
+    /// Creates a tagged VLAN interface on a parent interface.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the VLAN is untagged, or is there already.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the VLAN is untagged or the VLAN interface already exists.
     #[post("nodes/{system_id}/interfaces/", op = "create_vlan", administrator)]
     pub async fn create_vlan(
         &self,
@@ -401,7 +406,7 @@ impl Interfaces {
         options: &CreateVlanInterface,
     ) -> Result<Interface, Error>;
 
-    /// Changes an interface.
+    /// Updates an interface.
     #[put("nodes/{system_id}/interfaces/{interface}/", owner)]
     pub async fn update(
         &self,
@@ -409,15 +414,15 @@ impl Interfaces {
         options: &UpdateInterface,
     ) -> Result<Interface, Error>;
 
-    /// Deletes an interface. Answers whether there was one.
+    /// Deletes an interface. Returns whether it existed.
     #[delete("nodes/{system_id}/interfaces/{interface}/", owner)]
     pub async fn delete(&self, #[of(Interface)] interface: impl Into<Key>) -> Result<bool, Error>;
 
-    /// Connects an interface to a subnet.
+    /// Links an interface to a subnet.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the address is taken,
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it is not in the subnet.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the IP address is in use.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it is outside the subnet.
     #[post("nodes/{system_id}/interfaces/{interface}/", op = "link_subnet", owner)]
     pub async fn link_subnet(
         &self,
@@ -426,7 +431,7 @@ impl Interfaces {
         options: &LinkOptions,
     ) -> Result<Interface, Error>;
 
-    /// Ends a connection, by the number of the link.
+    /// Removes a subnet link from an interface. Identify the link by its ID.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if the interface has no such link.
@@ -443,7 +448,7 @@ impl Interfaces {
         link: i64,
     ) -> Result<Interface, Error>;
 
-    /// Ends all connections and takes the interface off its VLAN.
+    /// Disconnects an interface from its VLAN. Also removes all of its subnet links.
     #[post(
         "nodes/{system_id}/interfaces/{interface}/",
         op = "disconnect",
@@ -455,10 +460,11 @@ impl Interfaces {
         #[of(Interface)] interface: impl Into<Key>,
     ) -> Result<Interface, Error>;
 
-    /// Makes the gateway of an interface's subnet the machine's; `link` chooses between several.
+    /// Sets the machine's default gateway to the gateway of an interface's subnet. Pass `link` if the interface has
+    /// several links.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no gateway.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the subnet has no gateway.
     #[post(
         "nodes/{system_id}/interfaces/{interface}/",
         op = "set_default_gateway",
@@ -473,7 +479,7 @@ impl Interfaces {
         link: Option<i64>,
     ) -> Result<Interface, Error>;
 
-    /// Adds a tag, by which allocations can ask for the interface.
+    /// Adds a tag to an interface. Interface constraints can match the tag during allocation.
     #[post(
         "nodes/{system_id}/interfaces/{interface}/",
         op = "add_tag",
@@ -486,7 +492,7 @@ impl Interfaces {
         tag: &str,
     ) -> Result<Interface, Error>;
 
-    /// Removes a tag.
+    /// Removes a tag from an interface.
     #[post(
         "nodes/{system_id}/interfaces/{interface}/",
         op = "remove_tag",

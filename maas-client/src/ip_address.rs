@@ -1,4 +1,4 @@
-//! Addresses that users reserve.
+//! IP addresses reserved by users.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -8,82 +8,83 @@ use sdk_transport::{
 
 use crate::{Interface, Subnet, User, interface::mac_address};
 
-/// An address that MAAS keeps account of.
+/// An IP address that MAAS tracks.
 #[model]
 pub struct IpAddress {
-    /// The address.
+    /// The IP address.
     pub ip: Option<String>,
-    /// How it came: 4 is reserved by a user, 6 was observed.
+    /// How the address was allocated, such as 4 (reserved by a user) or 6 (discovered).
     pub alloc_type: i64,
-    /// The same as the server shows it.
+    /// The display name of `alloc_type`.
     pub alloc_type_name: String,
-    /// The subnet.
+    /// The subnet that contains the IP address.
     pub subnet: Option<Subnet>,
-    /// The interfaces that have it.
+    /// The interfaces that use the address.
     pub interface_set: Vec<Interface>,
-    /// Who reserved it.
+    /// The user who reserved the address.
     pub owner: Option<User>,
-    /// When it came.
+    /// When the IP address was created.
     pub created: Option<Timestamp>,
-    /// Its path on the server.
+    /// The API path of the IP address.
     pub resource_uri: String,
 }
 
-/// Which addresses to list.
+/// A filter for listing IP addresses.
 #[options(filter)]
 pub struct IpAddressFilter {
-    /// This address.
+    /// Only this IP address.
     pub ip: Option<String>,
-    /// Whether to list those of all users. Needs an administrator.
+    /// Whether to include the addresses of all users. Requires admin permissions.
     pub all: Option<bool>,
-    /// The user who reserved them. Needs an administrator.
+    /// Only addresses reserved by this user. Requires admin permissions.
     #[of(User)]
     pub owner: Option<String>,
 }
 
-/// Which address to reserve: this one, or a free one of the subnet.
+/// The IP address to reserve: either a specific address or any free address in a subnet.
 #[options]
 pub struct ReserveIpAddress {
-    /// The subnet, by network, e.g. `10.10.0.0/24`.
+    /// The CIDR of the subnet to reserve a free address in, such as `10.10.0.0/24`.
     pub subnet: Option<String>,
-    /// The address.
+    /// The specific IP address to reserve.
     pub ip: Option<String>,
-    /// The name it gets in DNS.
+    /// The DNS hostname to assign to the address.
     pub hostname: Option<String>,
-    /// The MAC address that gets it by DHCP.
+    /// The MAC address that DHCP should lease the address to.
     #[wire("mac")]
     #[spelt(mac_address)]
     pub mac_address: Option<String>,
 }
 
-/// How to give an address free.
+/// Options for releasing an IP address.
 #[options]
 pub struct ReleaseIpAddress {
-    /// Whether it may be another user's. Needs an administrator.
+    /// Whether to release the address even if another user reserved it. Requires admin permissions.
     pub force: Option<bool>,
-    /// Whether it may be one that was only observed.
+    /// Whether to release an address that was discovered rather than reserved.
     pub discovered: Option<bool>,
 }
 
-/// Addresses that users reserve, outside of machines.
+/// Manages IP addresses that users reserve for use outside MAAS machines.
 #[calls(ip_addresses, noun = "ip_address")]
 impl IpAddresses {
-    /// The addresses that the user has reserved, or those that the filter lets through.
+    /// Lists the IP addresses that you have reserved, or those that match the filter.
     #[get("ipaddresses/")]
     pub async fn list(&self, filter: &IpAddressFilter) -> Result<List<IpAddress>, Error>;
 
-    /// Reserves an address.
+    /// Reserves an IP address.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if it is taken, [`NotFound`](crate::ErrorKind::NotFound) if it is in a
-    /// reserved range, [`Unavailable`](crate::ErrorKind::Unavailable) if the subnet has none left.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the address is in use.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if it is in a reserved range.
+    /// [`Unavailable`](crate::ErrorKind::Unavailable) if the subnet has no free addresses.
     #[post("ipaddresses/", op = "reserve")]
     pub async fn reserve(&self, options: &ReserveIpAddress) -> Result<IpAddress, Error>;
 
-    /// Gives an address free.
+    /// Releases a reserved IP address.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the user has not reserved it.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if you have not reserved the address.
     #[post("ipaddresses/", op = "release")]
     pub async fn release(&self, ip: &str, options: &ReleaseIpAddress) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! Ranges of addresses that are kept for something.
+//! Reserved and dynamic IP ranges.
 
 use sdk_transport::{
     Error, List, Patch,
@@ -7,74 +7,74 @@ use sdk_transport::{
 
 use crate::{Subnet, User};
 
-/// What a range of addresses is for.
+/// The purpose of an IP range.
 #[open_enum]
 pub enum IpRangeType {
-    /// MAAS's DHCP gives them out.
+    /// MAAS leases these addresses through DHCP.
     Dynamic = "dynamic",
-    /// MAAS leaves them alone; on a subnet that it does not manage, it uses only these.
+    /// On a managed subnet, MAAS never assigns these addresses. On an unmanaged subnet, it assigns only these.
     #[default]
     Reserved = "reserved",
 }
 
-/// A range of addresses that is kept for something.
+/// A reserved or dynamic range of IP addresses in a subnet.
 #[model(key = "id")]
 pub struct IpRange {
-    /// The number.
+    /// The ID of the IP range.
     pub id: i64,
-    /// What it is for.
+    /// Whether the range is dynamic or reserved.
     #[wire("type")]
     pub kind: IpRangeType,
-    /// The first address.
+    /// The first IP address of the range.
     pub start_ip: String,
-    /// The last address.
+    /// The last IP address of the range.
     pub end_ip: String,
-    /// The subnet.
+    /// The subnet that contains the IP range.
     pub subnet: Option<Subnet>,
-    /// Who made it.
+    /// The user who created the range.
     pub user: Option<User>,
-    /// Free text.
+    /// A comment on the IP range.
     pub comment: String,
-    /// Its path on the server.
+    /// The API path of the IP range.
     pub resource_uri: String,
 }
 
-/// Beside its type and addresses, what a new range has.
+/// Optional settings for a new IP range.
 #[options]
 pub struct CreateIpRange {
-    /// The number of the subnet. Default: the one that has the addresses.
+    /// The ID of the subnet. Default: the subnet that contains the range.
     #[of(Subnet)]
     pub subnet: Option<i64>,
-    /// Free text.
+    /// A comment on the IP range.
     pub comment: Option<String>,
 }
 
-/// What to change of a range.
+/// The fields to update on an IP range.
 #[options]
 pub struct UpdateIpRange {
-    /// The first address.
+    /// The first IP address of the range.
     pub start_ip: Option<String>,
-    /// The last address.
+    /// The last IP address of the range.
     pub end_ip: Option<String>,
-    /// Free text. MAAS keeps the old one where an empty one is given.
+    /// A comment on the range. MAAS ignores an empty value and keeps the existing comment.
     pub comment: Patch<String>,
 }
 
-/// Ranges of addresses that are kept for something.
+/// Manages reserved and dynamic IP ranges.
 #[calls(ip_ranges, noun = "ip_range")]
 impl IpRanges {
-    /// All ranges.
+    /// Lists all IP ranges.
     #[get("ipranges/")]
     pub async fn list(&self) -> Result<List<IpRange>, Error>;
 
-    /// One range.
+    /// Gets an IP range.
     #[get("ipranges/{ip_range}/")]
     pub async fn get(&self, #[of(IpRange)] ip_range: i64) -> Result<IpRange, Error>;
 
-    /// Keeps the addresses from the first to the last one. A dynamic range needs an administrator.
+    /// Creates a reserved or dynamic IP range. A dynamic range requires admin permissions.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if one of them is in use, in another range or outside the subnet.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if an address is in use, in another range or outside the subnet.
     #[post("ipranges/")]
     pub async fn create(
         &self,
@@ -84,7 +84,7 @@ impl IpRanges {
         options: &CreateIpRange,
     ) -> Result<IpRange, Error>;
 
-    /// Changes a range.
+    /// Updates an IP range.
     #[put("ipranges/{ip_range}/", owner)]
     pub async fn update(
         &self,
@@ -92,7 +92,7 @@ impl IpRanges {
         options: &UpdateIpRange,
     ) -> Result<IpRange, Error>;
 
-    /// Gives the addresses of a range free. Answers whether there was one.
+    /// Deletes an IP range, which frees its addresses. Returns whether it existed.
     #[delete("ipranges/{ip_range}/", owner)]
     pub async fn delete(&self, #[of(IpRange)] ip_range: i64) -> Result<bool, Error>;
 }

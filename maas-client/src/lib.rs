@@ -1,14 +1,18 @@
-//! Typed, async client for the Canonical MAAS API 2.0.
+//! A typed, async client for the Canonical MAAS API 2.0.
+//!
+//! Start with [`Client`]. This example allocates a machine, deploys Ubuntu on it and waits for the deployment to
+//! finish:
 //!
 //! ```no_run
+//! # mod palette_maas { pub use maas_client as maas; }
 //! use std::time::Duration;
 //!
-//! use maas_client::{AllocateOptions, Client, DeployOptions, MachineFilter, NodeStatus, WaitOptions};
+//! use palette_maas::maas::{AllocateOptions, Client, DeployOptions, MachineFilter, NodeStatus, WaitOptions};
 //!
 //! # async fn example(cloud_init: &str) -> Result<(), maas_client::Error> {
 //! let maas = Client::builder("http://10.11.12.13:5240/MAAS").api_key("consumer:key:secret".parse()?).build()?;
 //! let ready = maas.machines().list(&MachineFilter::new().pool("prod").status(NodeStatus::Ready)).await?;
-//! println!("{} machines are free", ready.len());
+//! println!("{} machines are Ready", ready.len());
 //!
 //! let wanted = AllocateOptions::new().min_cpu(8).min_memory_mib(32_768).zone("az1");
 //! let machine = maas.machines().allocate(&wanted).await?;
@@ -21,39 +25,43 @@
 //! # }
 //! ```
 //!
-//! What belongs to an object hangs on its handle: awaited it is listed, and its other calls follow without `.await`.
+//! A handle, such as [`MachineHandle`], gives access to an object's child resources. Await the accessor to list them,
+//! or chain another call without `.await`:
 //!
 //! ```no_run
+//! # mod palette_maas { pub use maas_client as maas; }
 //! # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
-//! use maas_client::{CreateVlanOptions, MachineFilter, PowerOffOptions};
+//! use palette_maas::maas::{CreateVlanOptions, MachineFilter, PowerOffOptions};
 //!
 //! for machine in maas.machines().list(&MachineFilter::new()).await? {
 //!     println!("{} is {}", machine.hostname, machine.status);
 //! }
 //! let machine = maas.machine("node01");
 //! machine.power_off(&PowerOffOptions::new()).await?;
-//! println!("{} cards", machine.interfaces().await?.len());
+//! println!("{} interfaces", machine.interfaces().await?.len());
 //! println!("{:?}", machine.interfaces().get("eth0").await?.mac_address);
 //! maas.fabric("fabric-0").vlans().create(220, &CreateVlanOptions::new()).await?;
 //! # Ok(())
 //! # }
 //! ```
 //!
-//! # What holds for every call
-//! * **Options** are plain structs with setters that also come from JSON; an update keeps, sets or clears
-//!   ([`Patch`]). [`CreateVlan`] is also called `CreateVlanOptions`, and so is every other type that creates or updates.
-//! * **Models** tolerate what servers really send: unknown fields are kept in `extra`, `null` is empty, unknown statuses
-//!   are `Other`. An unreadable element of a list spoils only itself ([`List`]).
-//! * **Errors** have a stable [`code`](Error::code), the server's words, the refused fields and a hint. What the server
-//!   did or did not do is never guessed: a lost answer to a POST is [`OutcomeUnknown`](ErrorKind::OutcomeUnknown).
-//! * **Retries** are made only where they cannot do the deed twice, and each attempt is signed afresh. A clock that goes
-//!   wrong is corrected by the server's.
-//! * **Redirects** are not followed, and the key goes to the configured server only.
-//! * **Secrets** print as `***`; reading one takes a call named `expose`.
-//! * What has no method yet is reached by [`Client::call`].
+//! # Behaviour common to all calls
 //!
-//! To test code that uses this client without sockets, give it a [`RecordedTransport`]
-//! ([`ClientBuilder::transport`]).
+//! * **Options** are plain structs with setters, and can also be deserialized from JSON. In an update, a [`Patch`]
+//!   field keeps, sets or clears a value. Each create or update type has an alias that ends in `Options`, such as
+//!   `CreateVlanOptions` for [`CreateVlan`].
+//! * **Models** are parsed leniently. Unknown fields are kept in `extra`, `null` becomes an empty value, and an unknown
+//!   status becomes `Other`. A list element that cannot be parsed does not fail the whole [`List`].
+//! * **Errors** have a stable [`code`](Error::code), the message from MAAS, the rejected fields and a hint. If the
+//!   response to a POST is lost, the error is [`OutcomeUnknown`](ErrorKind::OutcomeUnknown), because MAAS may have
+//!   processed the request.
+//! * **Retries** happen only when repeating a request is safe. Each attempt is signed again, and the client corrects
+//!   for clock skew against MAAS.
+//! * **Redirects** are not followed, so the API key is sent only to the configured URL.
+//! * **Secrets** print as `***`. Call `expose` to read one.
+//! * Use [`Client::call`] for an endpoint that has no method.
+//!
+//! To test your code without a network, pass a [`RecordedTransport`] to [`ClientBuilder::transport`].
 
 mod address;
 mod any_call;
@@ -132,7 +140,7 @@ pub use failure::is_gone;
 #[doc(no_inline)]
 pub use option_names::*;
 
-/// The status of a machine, under the name that it has in Python and JavaScript.
+/// An alias for `NodeStatus` that matches the name used in Python and JavaScript.
 pub use self::NodeStatus as MachineStatus;
 pub use options::{CommaList, Fields};
 pub use request::Body;
@@ -251,7 +259,8 @@ pub use sdk_transport::{
     definition,
 };
 
-/// All calls of the client, by block: what the other languages, the documentation and the tests are made of.
+/// The definitions of all calls, grouped by resource. The language bindings, reference pages and tests are generated
+/// from them.
 pub const CALLS: &[&definition::Block<Client>] = &[
     ApiKeys::CALLS,
     Client::LOG_IN_CALLS,

@@ -1,4 +1,4 @@
-//! Licence keys of operating systems.
+//! OS licence keys.
 
 use sdk_transport::{
     Error, List, Secret,
@@ -8,31 +8,31 @@ use sdk_transport::{
 /// The licence key for one release of an operating system, such as Windows.
 #[model]
 pub struct LicenseKey {
-    /// The operating system, e.g. `windows`.
+    /// The operating system, such as `windows`.
     pub osystem: String,
-    /// The release, e.g. `win2012r2`.
+    /// The release, such as `win2012r2`.
     pub distro_series: String,
-    /// The key.
+    /// The licence key.
     pub license_key: Secret,
-    /// Its path on the server.
+    /// The API path of the licence key.
     pub resource_uri: String,
 }
 
-/// Licence keys of operating systems.
+/// Manages licence keys for operating systems such as Windows.
 #[calls(license_keys, noun = "license_key")]
 impl LicenseKeys {
-    /// All licence keys.
+    /// Lists all licence keys.
     #[get("license-keys/", administrator)]
     pub async fn list(&self) -> Result<List<LicenseKey>, Error>;
 
-    /// The key for one release.
+    /// Gets the licence key for an OS release.
     #[get("license-key/{osystem}/{distro_series}", administrator)]
     pub async fn get(&self, osystem: &str, distro_series: &str) -> Result<LicenseKey, Error>;
 
-    /// Stores the key for a release whose image is there.
+    /// Stores the licence key for an OS release. MAAS must already have an image for the release.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no such image, or it takes no such key.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the image does not exist or does not accept this key.
     #[post("license-keys/", administrator)]
     pub async fn create(
         &self,
@@ -41,7 +41,7 @@ impl LicenseKeys {
         license_key: &Secret,
     ) -> Result<LicenseKey, Error>;
 
-    /// Changes the key for a release.
+    /// Updates the licence key for an OS release.
     #[put("license-key/{osystem}/{distro_series}", administrator)]
     pub async fn update(
         &self,
@@ -50,7 +50,7 @@ impl LicenseKeys {
         license_key: &Secret,
     ) -> Result<LicenseKey, Error>;
 
-    /// Deletes the key for a release. Answers whether there was one.
+    /// Deletes the licence key for an OS release. Returns whether it existed.
     #[delete("license-key/{osystem}/{distro_series}", administrator)]
     pub async fn delete(&self, osystem: &str, distro_series: &str) -> Result<bool, Error>;
 }

@@ -1,4 +1,4 @@
-//! Networks: what subnets were called before MAAS 2.0.
+//! The legacy networks API, which subnets replaced in MAAS 2.0.
 
 use sdk_transport::{
     Error, List,
@@ -7,38 +7,38 @@ use sdk_transport::{
 
 use crate::{Controller, Device, Machine};
 
-/// A subnet as it was shown before MAAS 2.0.
+/// A subnet in the legacy format used before MAAS 2.0.
 #[model(key = "name")]
 pub struct Network {
-    /// The name: `subnet-` and the subnet's number.
+    /// The network name: `subnet-` followed by the subnet ID.
     pub name: String,
-    /// The network's address.
+    /// The network address.
     pub ip: String,
-    /// The network's mask.
+    /// The netmask.
     pub netmask: String,
-    /// The VLAN's tag on the wire.
+    /// The 802.1Q VLAN ID (VID).
     pub vlan_tag: i64,
-    /// Free text.
+    /// A description of the network.
     pub description: String,
-    /// The gateway's address.
+    /// The IP address of the gateway.
     pub default_gateway: Option<String>,
-    /// The DNS servers' addresses.
+    /// The IP addresses of the DNS servers.
     pub dns_servers: Vec<String>,
-    /// Its path on the server.
+    /// The API path of the network.
     pub resource_uri: String,
 }
 
-/// The MAC address of a card on a network.
+/// The MAC address of an interface that is connected to a network.
 #[model]
 pub struct ConnectedMac {
-    /// The MAC address.
+    /// The MAC address of the connected interface.
     pub mac_address: String,
 }
 
-/// Networks: what subnets were called before MAAS 2.0. They can only be read.
+/// Reads subnets through the legacy networks API from before MAAS 2.0. This API is read-only.
 #[calls(networks, noun = "network")]
 impl Networks {
-    /// All networks, or those that these machines are connected to.
+    /// Lists all networks, or only those that the given nodes are connected to.
     #[get("networks/")]
     pub async fn list(
         &self,
@@ -47,11 +47,11 @@ impl Networks {
         nodes: Option<Vec<String>>,
     ) -> Result<List<Network>, Error>;
 
-    /// One network.
+    /// Gets a network.
     #[get("networks/{network}/")]
     pub async fn get(&self, #[of(Network)] network: &str) -> Result<Network, Error>;
 
-    /// The cards on a network.
+    /// Lists the MAC addresses that are connected to a network.
     #[get("networks/{network}/", op = "list_connected_macs")]
     pub async fn connected_macs(
         &self,

@@ -1,4 +1,4 @@
-//! Nodes of any kind: machines, devices, controllers.
+//! Nodes of any type: machines, devices and controllers.
 
 use bytes::Bytes;
 use sdk_transport::{
@@ -12,21 +12,21 @@ use crate::{
     Controller, Device, Machine, MachineFilter, PowerParameters, Zone, interface::mac_address,
 };
 
-/// Something that runs on a controller.
+/// A service that runs on a controller.
 #[model(key = "name")]
 pub struct Service {
-    /// The name, e.g. `dhcpd`.
+    /// The name of the service, such as `dhcpd`.
     pub name: String,
-    /// `running`, `degraded`, `dead`, `off` or `unknown`.
+    /// The service status: `running`, `degraded`, `dead`, `off` or `unknown`.
     pub status: String,
-    /// More about that.
+    /// Details about the service status.
     pub status_info: String,
 }
 
-/// Nodes of any kind: machines, devices, controllers. What a kind does not have is empty.
+/// Manages nodes of any type: machines, devices and controllers. Fields that do not apply to a node's type are empty.
 #[calls(nodes, noun = "node")]
 impl Nodes {
-    /// The nodes that the filter lets through.
+    /// Lists the nodes that match the filter.
     #[get("nodes/")]
     pub async fn list(&self, filter: &MachineFilter) -> Result<List<Machine>, Error>;
 
@@ -37,49 +37,49 @@ impl Nodes {
         filter: &MachineFilter,
     ) -> Result<List<T>, Error>;
 
-    /// One node.
+    /// Gets a node.
     #[get("nodes/{system_id}/")]
     pub async fn get(
         &self,
         #[of(Machine, Device, Controller)] system_id: &str,
     ) -> Result<Machine, Error>;
 
-    /// Deletes a node. Answers whether there was one.
+    /// Deletes a node. Returns whether it existed.
     #[delete("nodes/{system_id}/", administrator)]
     pub async fn delete(
         &self,
         #[of(Machine, Device, Controller)] system_id: &str,
     ) -> Result<bool, Error>;
 
-    /// What `lshw` and `lldp` reported, in BSON with these two fields.
+    /// Gets the `lshw` and LLDP output for the node. The result is a BSON document with the fields `lshw` and `lldp`.
     #[get("nodes/{system_id}/", op = "details")]
     pub async fn details(
         &self,
         #[of(Machine, Device, Controller)] system_id: &str,
     ) -> Result<Bytes, Error>;
 
-    /// How a node is switched, passwords included.
+    /// Gets the power parameters of a node, including passwords.
     #[get("nodes/{system_id}/", op = "power_parameters", administrator)]
     pub async fn power_parameters(
         &self,
         #[of(Machine, Device, Controller)] system_id: &str,
     ) -> Result<PowerParameters, Error>;
 
-    /// Whether any node has this MAC address.
+    /// Checks whether any node has this MAC address.
     #[get("nodes/", op = "is_registered", anonymous)]
     pub async fn is_registered(
         &self,
         #[spelt(mac_address)] mac_address: &str,
     ) -> Result<bool, Error>;
 
-    /// Whether the node with this MAC address is being commissioned or deployed.
+    /// Checks whether the node with this MAC address is being commissioned or deployed.
     #[get("nodes/", op = "is_action_in_progress", anonymous)]
     pub async fn is_action_in_progress(
         &self,
         #[spelt(mac_address)] mac_address: &str,
     ) -> Result<bool, Error>;
 
-    /// Puts nodes into an availability zone.
+    /// Moves nodes to an availability zone.
     #[post("nodes/", op = "set_zone", administrator, idempotent)]
     pub async fn set_zone(
         &self,

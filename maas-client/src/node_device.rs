@@ -1,4 +1,4 @@
-//! What is plugged into a node: PCI and USB devices.
+//! The PCI and USB devices of a node.
 
 use sdk_transport::{
     Error, List,
@@ -7,88 +7,89 @@ use sdk_transport::{
 
 use crate::{BlockDevice, Controller, Device, HardwareType, Interface, Machine};
 
-/// How a device is plugged in.
+/// The bus that a device is attached to.
 #[open_enum(sends_number)]
 pub enum Bus {
-    /// PCI Express.
+    /// The PCI Express bus.
     #[default]
     Pcie = (1, "pcie", "PCIE"),
-    /// USB.
+    /// The USB bus.
     Usb = (2, "usb", "USB"),
 }
 
-/// Something that is plugged into a node.
+/// A PCI or USB device in a node.
 #[model(key = "id")]
 pub struct NodeDevice {
-    /// The number.
+    /// The ID of the device.
     pub id: i64,
-    /// The node's system id.
+    /// The system ID of the node.
     pub system_id: String,
-    /// How it is plugged in.
+    /// The bus that the device is attached to.
     pub bus: Bus,
-    /// The same as the server shows it.
+    /// The display name of `bus`.
     pub bus_name: String,
-    /// What it is for.
+    /// The hardware category of the device, such as storage, network or GPU.
     pub hardware_type: HardwareType,
-    /// The same as the server shows it.
+    /// The display name of `hardware_type`.
     pub hardware_type_name: String,
-    /// The maker's number, in hexadecimal digits.
+    /// The vendor ID, in hexadecimal.
     pub vendor_id: String,
-    /// The model's number, in hexadecimal digits.
+    /// The product ID, in hexadecimal.
     pub product_id: String,
-    /// The maker.
+    /// The vendor name.
     pub vendor_name: String,
-    /// The model.
+    /// The product name.
     pub product_name: String,
-    /// The driver that commissioning used.
+    /// The kernel driver that the device used during commissioning.
     pub commissioning_driver: String,
-    /// The number of the bus.
+    /// The bus number.
     pub bus_number: i64,
-    /// The number on the bus.
+    /// The device number on the bus.
     pub device_number: i64,
     /// The PCI address.
     pub pci_address: Option<String>,
-    /// The number of the NUMA node.
+    /// The index of the NUMA node that the device is attached to.
     pub numa_node: Option<i64>,
-    /// The network interface that it is.
+    /// The corresponding network interface, if the device is a NIC.
     pub physical_interface: Option<Interface>,
-    /// The disk that it is.
+    /// The corresponding block device, if the device is a disk.
     pub physical_blockdevice: Option<BlockDevice>,
-    /// Its path on the server.
+    /// The API path of the device.
     pub resource_uri: String,
 }
 
-/// Which devices to list.
+/// A filter for listing devices.
 #[options(filter)]
 pub struct NodeDeviceFilter {
-    /// How they are plugged in.
+    /// Only devices on this bus.
     pub bus: Option<Bus>,
-    /// What they are for.
+    /// Only devices in this hardware category.
     pub hardware_type: Option<HardwareType>,
-    /// The maker's number, in hexadecimal digits.
+    /// Only devices with this vendor ID, in hexadecimal.
     pub vendor_id: Option<String>,
-    /// The model's number, in hexadecimal digits.
+    /// Only devices with this product ID, in hexadecimal.
     pub product_id: Option<String>,
-    /// The maker.
+    /// Only devices with this vendor name.
     pub vendor_name: Option<String>,
-    /// The model.
+    /// Only devices with this product name.
     pub product_name: Option<String>,
-    /// The driver that commissioning used.
+    /// Only devices that used this kernel driver during commissioning.
     pub commissioning_driver: Option<String>,
 }
 
-/// What is plugged into a node. One is named by its number or its place (`1:0`, `0000:01:00.0`).
+/// Manages the PCI and USB devices of a node. Identify a device by ID or by bus address, such as `1:0` or
+/// `0000:01:00.0`.
 #[calls(node_devices(#[of(Machine, Device, Controller)] system_id), noun = "node_device")]
 impl NodeDevices {
-    /// The devices that the filter lets through.
+    /// Lists the devices that match the filter.
     #[get("nodes/{system_id}/devices/", since = "3.0")]
     pub async fn list(&self, filter: &NodeDeviceFilter) -> Result<List<NodeDevice>, Error>;
 
-    /// One device.
+    /// Gets a device.
     #[get("nodes/{system_id}/devices/{device}/", since = "3.0")]
     pub async fn get(&self, #[of(NodeDevice)] device: impl Into<Key>) -> Result<NodeDevice, Error>;
 
-    /// Forgets a device. Answers whether there was one.
+    /// Removes a PCI or USB device from the node's record. Returns whether it existed.
     #[delete("nodes/{system_id}/devices/{device}/", administrator, since = "3.0")]
     pub async fn delete(&self, #[of(NodeDevice)] device: impl Into<Key>) -> Result<bool, Error>;
 }

@@ -1,4 +1,4 @@
-//! Notifications in the web page.
+//! Notifications in the MAAS web UI.
 
 use serde_json::{Map, Value};
 
@@ -9,97 +9,97 @@ use sdk_transport::{
 
 use crate::User;
 
-/// How urgent a notification is.
+/// The severity of a notification.
 #[open_enum]
 pub enum NotificationCategory {
-    /// Something failed.
+    /// An error notification.
     Error = "error",
-    /// Something may fail.
+    /// A warning notification.
     Warning = "warning",
-    /// Something was done.
+    /// A notification that an operation succeeded.
     Success = "success",
-    /// Good to know.
+    /// An informational notification.
     #[default]
     Info = "info",
 }
 
-/// A notification in MAAS's web page.
+/// A notification that is shown in the MAAS web UI.
 #[model(key = "id")]
 pub struct Notification {
-    /// The number.
+    /// The ID of the notification.
     pub id: i64,
-    /// A name of the sender's choice.
+    /// An identifier chosen by the creator of the notification.
     pub ident: Option<String>,
-    /// The text; `{name}` stands for a value of `context`.
+    /// The message text. `{name}` placeholders are filled from `context`.
     pub message: String,
-    /// Values for the text.
+    /// The values for the placeholders in the message.
     pub context: Map<String, Value>,
-    /// How urgent it is.
+    /// The severity of the notification.
     pub category: NotificationCategory,
-    /// The one user who sees it.
+    /// The user who sees the notification, if it targets one user.
     pub user: Option<User>,
-    /// Whether all users see it.
+    /// Whether the notification is shown to all users.
     pub users: bool,
-    /// Whether all administrators see it.
+    /// Whether the notification is shown to all admins.
     pub admins: bool,
-    /// Whether it can be put away.
+    /// Whether users can dismiss the notification.
     pub dismissable: bool,
-    /// Its path on the server.
+    /// The API path of the notification.
     pub resource_uri: String,
 }
 
-/// Beside its text, what a new notification has.
+/// Optional settings for a new notification.
 #[options]
 pub struct CreateNotification {
-    /// A name of the sender's choice.
+    /// An identifier chosen by the creator of the notification.
     pub ident: Option<String>,
-    /// Values for `{name}` in the text.
+    /// The values for `{name}` placeholders in the message.
     pub context: Option<Map<String, Value>>,
-    /// How urgent it is.
+    /// The severity of the notification.
     pub category: Option<NotificationCategory>,
-    /// The number of the one user who sees it.
+    /// The ID of the user to show the notification to.
     pub user: Option<i64>,
-    /// Whether all users see it.
+    /// Whether the notification is shown to all users.
     pub users: Option<bool>,
-    /// Whether all administrators see it.
+    /// Whether the notification is shown to all admins.
     pub admins: Option<bool>,
-    /// Whether it can be put away. Default true.
+    /// Whether users can dismiss the notification. Default: true.
     pub dismissable: Option<bool>,
 }
 
-/// What to change of a notification.
+/// The fields to update on a notification.
 #[options]
 pub struct UpdateNotification {
-    /// The text.
+    /// The message text.
     pub message: Option<String>,
-    /// A name of the sender's choice.
+    /// An identifier chosen by the creator of the notification.
     pub ident: Option<String>,
-    /// Values for `{name}` in the text.
+    /// The values for `{name}` placeholders in the message.
     pub context: Option<Map<String, Value>>,
-    /// How urgent it is.
+    /// The severity of the notification.
     pub category: Option<NotificationCategory>,
-    /// The number of the one user who sees it.
+    /// The ID of the user to show the notification to.
     pub user: Option<i64>,
-    /// Whether all users see it.
+    /// Whether the notification is shown to all users.
     pub users: Option<bool>,
-    /// Whether all administrators see it.
+    /// Whether the notification is shown to all admins.
     pub admins: Option<bool>,
-    /// Whether it can be put away.
+    /// Whether users can dismiss the notification.
     pub dismissable: Option<bool>,
 }
 
-/// Notifications in MAAS's web page.
+/// Manages notifications in the MAAS web UI.
 #[calls(notifications, noun = "notification")]
 impl Notifications {
-    /// The notifications that the user sees.
+    /// Lists the notifications that are visible to you.
     #[get("notifications/")]
     pub async fn list(&self) -> Result<List<Notification>, Error>;
 
-    /// One notification.
+    /// Gets a notification.
     #[get("notifications/{notification}/")]
     pub async fn get(&self, #[of(Notification)] notification: i64) -> Result<Notification, Error>;
 
-    /// Shows a notification.
+    /// Creates a notification.
     #[post("notifications/", administrator)]
     pub async fn create(
         &self,
@@ -107,10 +107,10 @@ impl Notifications {
         options: &CreateNotification,
     ) -> Result<Notification, Error>;
 
-    /// Changes a notification. Needs an administrator.
+    /// Updates a notification. Requires admin permissions.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the notification does not exist.
     pub async fn update(
         &self,
         #[of(Notification)] notification: i64,
@@ -131,14 +131,14 @@ impl Notifications {
         options: &UpdateNotification,
     ) -> Result<Notification, Error>;
 
-    /// Puts a notification away for the user.
+    /// Dismisses a notification for the current user.
     ///
     /// # Errors
-    /// [`ServerError`](crate::ErrorKind::ServerError) if it cannot be put away.
+    /// [`ServerError`](crate::ErrorKind::ServerError) if the notification cannot be dismissed.
     #[post("notifications/{notification}/", op = "dismiss", idempotent)]
     pub async fn dismiss(&self, #[of(Notification)] notification: i64) -> Result<(), Error>;
 
-    /// Deletes a notification. Answers whether there was one.
+    /// Deletes a notification. Returns whether it existed.
     #[delete("notifications/{notification}/", administrator)]
     pub async fn delete(&self, #[of(Notification)] notification: i64) -> Result<bool, Error>;
 }

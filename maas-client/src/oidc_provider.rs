@@ -1,4 +1,4 @@
-//! Identity providers that speak OpenID Connect.
+//! OpenID Connect (OIDC) identity providers.
 
 use sdk_transport::{
     Error, Secret,
@@ -6,41 +6,41 @@ use sdk_transport::{
 };
 use serde_json::{Map, Value};
 
-/// An identity provider that speaks OpenID Connect. One at a time is enabled.
+/// An OpenID Connect (OIDC) identity provider. Only one can be enabled at a time.
 #[model(key = "id")]
 pub struct OidcProvider {
-    /// The number.
+    /// The ID of the OIDC provider.
     pub id: i64,
-    /// The unique name.
+    /// The unique name of the OIDC provider.
     pub name: String,
-    /// The provider's address.
+    /// The issuer URL of the provider.
     pub issuer_url: String,
-    /// Under which name it knows MAAS.
+    /// The OAuth client ID that MAAS is registered under.
     pub client_id: String,
-    /// The password of that.
+    /// The OAuth client secret.
     pub client_secret: Secret,
-    /// Whether users log in through it.
+    /// Whether users log in through this provider.
     pub enabled: bool,
-    /// `JWT` or `Opaque`.
+    /// The access token type: `JWT` or `Opaque`.
     pub token_type: String,
-    /// Who makes it: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
+    /// The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
     pub vendor: String,
-    /// Where it sends users after they logged in.
+    /// The URI that the provider redirects users to after login.
     pub redirect_uri: String,
-    /// What it is asked for, separated by spaces.
+    /// The OAuth scopes to request, separated by spaces.
     pub scopes: String,
 }
 
-/// Beside its address and credentials, what a new provider has.
+/// Optional settings for a new OIDC provider.
 #[options(finish = complete)]
 pub struct CreateOidcProvider {
-    /// Whether users log in through it. Default false.
+    /// Whether users log in through this provider. Default: false.
     pub enabled: Option<bool>,
-    /// `JWT` (the default) or `Opaque`.
+    /// The access token type: `JWT` (the default) or `Opaque`.
     pub token_type: Option<String>,
-    /// Who makes it: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`.
+    /// The provider's vendor: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`.
     pub vendor: Option<String>,
-    /// What it is asked for, separated by spaces. Default `openid profile email`.
+    /// The OAuth scopes to request, separated by spaces. Default: `openid profile email`.
     pub scopes: Option<String>,
 }
 
@@ -57,36 +57,33 @@ fn complete(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(),
     Ok(())
 }
 
-/// What to change of a provider.
+/// The fields to update on an OIDC provider.
 #[options]
 pub struct UpdateOidcProvider {
-    /// A new name.
+    /// The new name of the OIDC provider.
     pub name: Option<String>,
-    /// The provider's address.
+    /// The issuer URL of the provider.
     pub issuer_url: Option<String>,
-    /// Under which name it knows MAAS.
+    /// The OAuth client ID that MAAS is registered under.
     pub client_id: Option<String>,
-    /// The password of that.
+    /// The OAuth client secret.
     pub client_secret: Option<Secret>,
-    /// Whether users log in through it.
+    /// Whether users log in through this provider.
     pub enabled: Option<bool>,
-    /// `JWT` or `Opaque`.
+    /// The access token type: `JWT` or `Opaque`.
     pub token_type: Option<String>,
-    /// Who makes it: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
+    /// The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
     pub vendor: Option<String>,
-    /// Where it sends users after they logged in.
+    /// The URI that the provider redirects users to after login.
     pub redirect_uri: Option<String>,
-    /// What it is asked for, separated by spaces.
+    /// The OAuth scopes to request, separated by spaces.
     pub scopes: Option<String>,
 }
 
-/// Identity providers that speak OpenID Connect.
+/// Manages OpenID Connect (OIDC) identity providers.
 #[calls(oidc_providers, noun = "oidc_provider")]
 impl OidcProviders {
-    /// All providers.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Lists all OIDC providers.
     pub async fn list(&self) -> Result<Vec<OidcProvider>, Error> {
         // Without any, the server answers a sentence.
         let answer = self.read_all().await?;
@@ -100,21 +97,21 @@ impl OidcProviders {
     #[get("oidc-providers/", administrator, since = "3.8", called = "list")]
     async fn read_all(&self) -> Result<serde_json::Value, Error>;
 
-    /// One provider.
+    /// Gets an OIDC provider.
     #[get("oidc-providers/{provider}/", administrator, since = "3.8")]
     pub async fn get(&self, #[of(OidcProvider)] provider: i64) -> Result<OidcProvider, Error>;
 
-    /// The one that is enabled.
+    /// Gets the OIDC provider that is enabled.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if none is.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if no provider is enabled.
     #[get("oidc-providers/", op = "get_active", administrator, since = "3.8")]
     pub async fn active(&self) -> Result<OidcProvider, Error>;
 
-    /// Creates a provider.
+    /// Creates an OIDC provider.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) if the name is taken, or another one is enabled.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if the name is in use or another provider is already enabled.
     #[post("oidc-providers/", administrator, since = "3.8")]
     pub async fn create(
         &self,
@@ -126,7 +123,7 @@ impl OidcProviders {
         options: &CreateOidcProvider,
     ) -> Result<OidcProvider, Error>;
 
-    /// Changes a provider.
+    /// Updates an OIDC provider.
     #[put("oidc-providers/{provider}/", administrator, since = "3.8")]
     pub async fn update(
         &self,
@@ -134,10 +131,10 @@ impl OidcProviders {
         options: &UpdateOidcProvider,
     ) -> Result<OidcProvider, Error>;
 
-    /// Deletes a provider. Answers whether there was one.
+    /// Deletes an OIDC provider. Returns whether it existed.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) if it is enabled.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if the provider is enabled.
     #[delete("oidc-providers/{provider}/", administrator, since = "3.8")]
     pub async fn delete(&self, #[of(OidcProvider)] provider: i64) -> Result<bool, Error>;
 }

@@ -1,4 +1,5 @@
-//! Other names of option types, as people guess them from a call and its object: `CreateVlanOptions` for `CreateVlan`.
+//! Aliases for option types that follow the `<Verb><Resource>Options` pattern, such as `CreateVlanOptions` for
+//! `CreateVlan`.
 
 pub use crate::{
     BcacheOptions as CreateBcacheOptions, BcacheOptions as UpdateBcacheOptions,

@@ -1,4 +1,4 @@
-//! Fields of queries and forms.
+//! Query parameters and form fields.
 
 use std::{collections::BTreeMap, fmt};
 
@@ -9,11 +9,11 @@ use sdk_transport::{
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value};
 
-/// Name and value pairs as they go into a query or a form. A repeated name is a list.
+/// Name-value pairs for a query string or a form. Repeat a name to send a list.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Fields(Vec<(String, String)>);
 
-/// The names alone: a value may be a password or a first-boot program.
+/// Shows only the names, because values may contain passwords or user data.
 impl fmt::Debug for Fields {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = self.0.iter().map(|(name, _)| (name, MASK));
@@ -22,7 +22,7 @@ impl fmt::Debug for Fields {
 }
 
 impl Fields {
-    /// No fields.
+    /// Creates an empty set of fields.
     pub fn new() -> Self {
         Self::default()
     }
@@ -65,12 +65,12 @@ impl Fields {
         self
     }
 
-    /// Whether there are none.
+    /// Returns whether there are no fields.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The pairs.
+    /// Returns the name-value pairs.
     pub fn pairs(&self) -> &[(String, String)] {
         &self.0
     }
@@ -93,7 +93,8 @@ impl<N: Into<String>, V: Into<String>> FromIterator<(N, V)> for Fields {
     }
 }
 
-/// From an object: each value is text, a number, a boolean, or a list of these, which repeats the name. `null` is left out.
+/// Deserializes from an object whose values are strings, numbers, booleans or lists of these. A list repeats the name,
+/// and `null` values are omitted.
 impl<'de> Deserialize<'de> for Fields {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let given = BTreeMap::<String, Option<FieldValues>>::deserialize(deserializer)?;
@@ -151,7 +152,7 @@ impl<'de> Deserialize<'de> for FieldValue {
     }
 }
 
-/// A list that goes into one field, separated by commas.
+/// A list that is sent as a single comma-separated field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CommaList(Vec<String>);
 

@@ -1,4 +1,4 @@
-//! Where machines get their packages.
+//! APT package repositories.
 
 use sdk_transport::{
     Error, List, Patch,
@@ -7,89 +7,89 @@ use sdk_transport::{
 
 use crate::options::CommaList;
 
-/// Where machines get their packages.
+/// An APT repository that deployed machines install packages from.
 #[model(key = "id")]
 pub struct PackageRepository {
-    /// The number.
+    /// The ID of the package repository.
     pub id: i64,
-    /// The name.
+    /// The name of the package repository.
     pub name: String,
-    /// The address.
+    /// The URL of the repository.
     pub url: String,
-    /// Which releases it has; empty for that of the machine.
+    /// The distributions (releases) to use. Empty means the machine's own release.
     pub distributions: Vec<String>,
-    /// Pockets that are left out, e.g. `updates`; of Ubuntu's own only.
+    /// The pockets to disable, such as `updates`. Ubuntu archives only.
     pub disabled_pockets: Vec<String>,
-    /// Components that are left out, e.g. `multiverse`; of Ubuntu's own only.
+    /// The components to disable, such as `multiverse`. Ubuntu archives only.
     pub disabled_components: Vec<String>,
-    /// Whether sources are left out.
+    /// Whether source packages (`deb-src`) are disabled.
     pub disable_sources: bool,
-    /// Its components; not of Ubuntu's own.
+    /// The components to enable. Does not apply to Ubuntu archives.
     pub components: Vec<String>,
-    /// The architectures.
+    /// The architectures that the repository supports.
     pub arches: Vec<String>,
-    /// The key that signs it.
+    /// The GPG public key that verifies the repository.
     pub key: String,
-    /// Whether it is used.
+    /// Whether the package repository is enabled.
     pub enabled: bool,
-    /// Its path on the server.
+    /// The API path of the package repository.
     pub resource_uri: String,
 }
 
-/// Beside name and address, what a new repository has.
+/// Optional settings for a new package repository.
 #[options]
 pub struct CreatePackageRepository {
-    /// Which releases it has. Default: that of the machine.
+    /// The distributions (releases) to use. Default: the machine's own release.
     pub distributions: Option<CommaList>,
-    /// Pockets that are left out.
+    /// The pockets to disable, such as `updates`.
     pub disabled_pockets: Option<CommaList>,
-    /// Components that are left out.
+    /// The components to disable, such as `multiverse`.
     pub disabled_components: Option<CommaList>,
-    /// Whether sources are left out.
+    /// Whether source packages (`deb-src`) are disabled.
     pub disable_sources: Option<bool>,
-    /// Its components.
+    /// The components to enable, such as `main`.
     pub components: Option<CommaList>,
-    /// The architectures.
+    /// The architectures that the repository supports.
     pub arches: Option<CommaList>,
-    /// The key that signs it.
+    /// The GPG public key that verifies the repository.
     pub key: Option<String>,
-    /// Whether it is used. Default true.
+    /// Whether the package repository is enabled. Default: true.
     pub enabled: Option<bool>,
 }
 
-/// What to change of a repository.
+/// The fields to update on a package repository.
 #[options]
 pub struct UpdatePackageRepository {
-    /// A new name.
+    /// The new name of the package repository.
     pub name: Option<String>,
-    /// The address.
+    /// The URL of the repository.
     pub url: Option<String>,
-    /// Which releases it has.
+    /// The distributions (releases) to use.
     pub distributions: Patch<CommaList>,
-    /// Pockets that are left out.
+    /// The pockets to disable, such as `updates`.
     pub disabled_pockets: Patch<CommaList>,
-    /// Components that are left out.
+    /// The components to disable, such as `multiverse`.
     pub disabled_components: Patch<CommaList>,
-    /// Whether sources are left out.
+    /// Whether source packages (`deb-src`) are disabled.
     pub disable_sources: Option<bool>,
-    /// Its components.
+    /// The components to enable, such as `main`.
     pub components: Patch<CommaList>,
-    /// The architectures.
+    /// The architectures that the repository supports.
     pub arches: Patch<CommaList>,
-    /// The key that signs it.
+    /// The GPG public key that verifies the repository.
     pub key: Patch<String>,
-    /// Whether it is used.
+    /// Whether the package repository is enabled.
     pub enabled: Option<bool>,
 }
 
-/// Where machines get their packages.
+/// Manages the APT repositories that machines install packages from.
 #[calls(package_repositories, noun = "package_repository")]
 impl PackageRepositories {
-    /// All repositories.
+    /// Lists all package repositories.
     #[get("package-repositories/")]
     pub async fn list(&self) -> Result<List<PackageRepository>, Error>;
 
-    /// One repository.
+    /// Gets a package repository.
     #[get("package-repositories/{repository}/")]
     pub async fn get(
         &self,
@@ -105,7 +105,7 @@ impl PackageRepositories {
         options: &CreatePackageRepository,
     ) -> Result<PackageRepository, Error>;
 
-    /// Changes a repository.
+    /// Updates a package repository.
     #[put("package-repositories/{repository}/", administrator)]
     pub async fn update(
         &self,
@@ -113,7 +113,7 @@ impl PackageRepositories {
         options: &UpdatePackageRepository,
     ) -> Result<PackageRepository, Error>;
 
-    /// Deletes a repository. Answers whether there was one.
+    /// Deletes a package repository. Returns whether it existed.
     #[delete("package-repositories/{repository}/", administrator)]
     pub async fn delete(&self, #[of(PackageRepository)] repository: i64) -> Result<bool, Error>;
 }

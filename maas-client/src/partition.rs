@@ -1,4 +1,4 @@
-//! Partitions.
+//! Disk partitions.
 
 use sdk_transport::{
     Error, List,
@@ -10,61 +10,62 @@ use crate::{BlockDevice, Controller, Filesystem, Machine, filesystem::FormatOpti
 /// A partition of a block device.
 #[model(key = "id")]
 pub struct Partition {
-    /// The number.
+    /// The ID of the partition.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The block device's number.
+    /// The ID of the block device that contains the partition.
     pub device_id: i64,
-    /// Always `partition`.
+    /// The device type. Always `partition`.
     #[wire("type")]
     pub kind: String,
-    /// The UUID.
+    /// The UUID of the partition.
     pub uuid: Option<String>,
-    /// The path under `/dev`.
+    /// The device path under `/dev`.
     pub path: String,
-    /// The size, in bytes.
+    /// The size of the partition, in bytes.
     pub size: u64,
-    /// Whether it carries the boot flag.
+    /// Whether the partition has the boot flag.
     pub bootable: bool,
-    /// The filesystem on it.
+    /// The filesystem on the partition.
     pub filesystem: Option<Filesystem>,
-    /// What it is used for, in words.
+    /// A human-readable summary of what the partition is used for.
     pub used_for: String,
-    /// Tags.
+    /// The tags of the partition.
     pub tags: Vec<String>,
-    /// Whether a call that changes it found it as asked, so that nothing was done.
+    /// `true` if the call that returned this partition changed nothing because it was already in the requested state.
     pub unchanged: bool,
-    /// Its path on the server; without a slash at the end.
+    /// The API path of the partition, without a trailing slash.
     pub resource_uri: String,
 }
 
 impl Partition {
-    /// Its number in the partition table, as its path says it: 2 for `/dev/disk/by-dname/sda-part2`. MAAS lists partitions in
-    /// no order, and may leave the first number to one that it makes for the boot loader.
+    /// Returns the partition number from the device path, such as 2 for `/dev/disk/by-dname/sda-part2`.
+    ///
+    /// MAAS lists partitions in no particular order, and may reserve number 1 for a boot loader partition.
     pub fn number(&self) -> Option<u32> {
         self.path.rsplit_once("-part")?.1.parse().ok()
     }
 }
 
-/// What a new partition has.
+/// Optional settings for a new partition.
 #[options]
 pub struct CreatePartition {
-    /// The size, in bytes. Default: all that is left of the device.
+    /// The partition size, in bytes. Default: the remaining space on the device.
     pub size: Option<u64>,
-    /// The UUID. Default: a new one.
+    /// The UUID of the partition. Default: a generated UUID.
     pub uuid: Option<String>,
-    /// Whether it carries the boot flag.
+    /// Whether the partition has the boot flag.
     pub bootable: Option<bool>,
 }
 
-/// The partitions of a block device. They can be changed while the machine is Ready or Allocated.
+/// Manages the partitions of a block device. The machine must be Ready or Allocated to change them.
 #[calls(partitions(#[of(Machine, Controller)] system_id, #[of(BlockDevice)] device: Key), noun = "partition")]
 impl Partitions {
-    /// All partitions of the device.
+    /// Lists all partitions of the device.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such device.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the device does not exist.
     pub async fn list(&self) -> Result<List<Partition>, Error> {
         match self.read_all().await {
             // `PartitionsHandler.read` in MAAS's source fails on a device that was never divided.
@@ -76,25 +77,25 @@ impl Partitions {
     #[get("nodes/{system_id}/blockdevices/{device}/partitions/", called = "list")]
     async fn read_all(&self) -> Result<List<Partition>, Error>;
 
-    /// One partition.
+    /// Gets a partition.
     #[get("nodes/{system_id}/blockdevices/{device}/partition/{partition}")]
     pub async fn get(&self, #[of(Partition)] partition: i64) -> Result<Partition, Error>;
 
-    /// Adds a partition.
+    /// Creates a partition.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is not so much room.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the device does not have enough free space.
     #[post("nodes/{system_id}/blockdevices/{device}/partitions/", administrator)]
     pub async fn create(&self, options: &CreatePartition) -> Result<Partition, Error>;
 
-    /// Deletes a partition. Answers whether there was one.
+    /// Deletes a partition. Returns whether it existed.
     #[delete(
         "nodes/{system_id}/blockdevices/{device}/partition/{partition}",
         administrator
     )]
     pub async fn delete(&self, #[of(Partition)] partition: i64) -> Result<bool, Error>;
 
-    /// Adds a tag.
+    /// Adds a tag to a partition.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/partition/{partition}",
         op = "add_tag",
@@ -107,7 +108,7 @@ impl Partitions {
         tag: &str,
     ) -> Result<Partition, Error>;
 
-    /// Removes a tag.
+    /// Removes a tag from a partition.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/partition/{partition}",
         op = "remove_tag",
@@ -120,10 +121,10 @@ impl Partitions {
         tag: &str,
     ) -> Result<Partition, Error>;
 
-    /// Puts a filesystem on the partition.
+    /// Formats a partition with a filesystem.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it is a part of something.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the partition belongs to another device, such as a RAID.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/partition/{partition}",
         op = "format",
@@ -136,7 +137,7 @@ impl Partitions {
         options: &FormatOptions,
     ) -> Result<Partition, Error>;
 
-    /// Removes the filesystem. A partition without one is as asked already.
+    /// Removes the filesystem from a partition. Has no effect if the partition is not formatted.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/partition/{partition}",
         op = "unformat",
@@ -145,10 +146,10 @@ impl Partitions {
     )]
     pub async fn unformat(&self, #[of(Partition)] partition: i64) -> Result<Partition, Error>;
 
-    /// Mounts the filesystem at a path, perhaps with options of `mount`.
+    /// Mounts the filesystem at `mount_point`, with optional mount options.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no filesystem, or something else is mounted there.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no filesystem or the mount point is already in use.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/partition/{partition}",
         op = "mount",
@@ -161,7 +162,7 @@ impl Partitions {
         mount_options: Option<&str>,
     ) -> Result<Partition, Error>;
 
-    /// Unmounts the filesystem. What is not mounted is as asked already.
+    /// Unmounts the filesystem. Has no effect if it is not mounted.
     #[post(
         "nodes/{system_id}/blockdevices/{device}/partition/{partition}",
         op = "unmount",

@@ -1,49 +1,49 @@
-//! The ways in which nodes are switched.
+//! Power drivers (power types).
 
 use serde_json::{Map, Value};
 
 use sdk_transport::definition::model;
 
-/// A parameter of a power type.
+/// A parameter of a power driver.
 #[model(key = "name")]
 pub struct PowerTypeField {
-    /// The name, e.g. `power_address`.
+    /// The name of the parameter, such as `power_address`.
     pub name: String,
-    /// What it is, for people.
+    /// The human-readable label of the parameter.
     pub label: String,
-    /// Whether it must be given.
+    /// Whether the parameter is required.
     pub required: bool,
-    /// What it holds, e.g. `string`, `password`, `choice`.
+    /// The data type of the parameter, such as `string`, `password` or `choice`.
     pub field_type: String,
-    /// The values to choose from, each with its label.
+    /// The allowed values, each paired with its label.
     pub choices: Vec<Vec<String>>,
-    /// What it is if nothing is said.
+    /// The default value of the parameter.
     pub default: Value,
-    /// Whether it is the same for all nodes of a power controller (`bmc`) or not (`node`).
+    /// Whether the parameter is shared by all nodes on a BMC (`bmc`) or is specific to one node (`node`).
     pub scope: String,
-    /// Whether it is a password.
+    /// Whether the parameter is a secret, such as a password.
     pub secret: bool,
 }
 
-/// A way in which nodes are switched, such as `ipmi` or `redfish`.
+/// A power driver that MAAS uses to power nodes on and off, such as `ipmi` or `redfish`.
 #[model(key = "name")]
 pub struct PowerType {
-    /// The name.
+    /// The name of the power type.
     pub name: String,
-    /// What it is, for people.
+    /// A human-readable description of the power driver.
     pub description: String,
-    /// `power` or `pod`.
+    /// The driver type: `power`, or `pod` for a VM host driver.
     pub driver_type: String,
-    /// Its parameters.
+    /// The parameters that the power driver accepts.
     pub fields: Vec<PowerTypeField>,
-    /// What must be installed on the rack controller.
+    /// Packages that the driver needs but that are not installed on the rack controller.
     pub missing_packages: Vec<String>,
-    /// Whether several nodes share a power controller.
+    /// Whether one BMC of this type controls several nodes.
     pub chassis: bool,
-    /// Whether it can tell which nodes there are.
+    /// Whether the driver can discover the nodes behind a BMC.
     pub can_probe: bool,
-    /// Whether it can tell if a node is on.
+    /// Whether the driver can query a node's power state.
     pub queryable: bool,
-    /// What VM hosts of this type get if nothing is said.
+    /// The default settings for VM hosts of this type.
     pub defaults: Map<String, Value>,
 }

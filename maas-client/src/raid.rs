@@ -7,129 +7,130 @@ use sdk_transport::{
 
 use crate::{BlockDevice, Machine, Partition, StorageDevice};
 
-/// How a RAID spreads its data.
+/// A RAID level.
 #[open_enum]
 pub enum RaidLevel {
-    /// Striped: fast, and gone with one disk. At least 2.
+    /// Striping without redundancy. Requires at least 2 devices.
     Raid0 = "raid-0",
-    /// Mirrored. At least 2.
+    /// Mirroring. Requires at least 2 devices.
     #[default]
     Raid1 = "raid-1",
-    /// One disk may fail. At least 3.
+    /// Single parity, which tolerates one failed device. Requires at least 3 devices.
     Raid5 = "raid-5",
-    /// Two disks may fail. At least 4.
+    /// Double parity, which tolerates two failed devices. Requires at least 4 devices.
     Raid6 = "raid-6",
-    /// Striped over mirrors. At least 3.
+    /// Striping across mirrors. Requires at least 3 devices.
     Raid10 = "raid-10",
 }
 
 /// A software RAID.
 #[model(key = "id")]
 pub struct Raid {
-    /// The number.
+    /// The ID of the RAID.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The UUID.
+    /// The UUID of the RAID.
     pub uuid: Option<String>,
-    /// The name.
+    /// The name of the RAID.
     pub name: String,
-    /// How it spreads its data.
+    /// The RAID level.
     pub level: RaidLevel,
-    /// The devices that it is made of.
+    /// The block devices and partitions that make up the RAID.
     pub devices: Vec<StorageDevice>,
-    /// The devices that stand by.
+    /// The spare devices of the RAID.
     pub spare_devices: Vec<StorageDevice>,
-    /// The size, in bytes.
+    /// The size of the RAID, in bytes.
     pub size: u64,
-    /// The size, in words.
+    /// The size as human-readable text.
     pub human_size: String,
-    /// The block device that it makes.
+    /// The virtual block device that the RAID provides.
     pub virtual_device: Option<BlockDevice>,
-    /// Whether more fields exist than are shown.
+    /// Whether MAAS returned only some of this object's fields.
     #[wire("__incomplete__")]
     pub incomplete: Option<bool>,
-    /// Its path on the server.
+    /// The API path of the RAID.
     pub resource_uri: Option<String>,
 }
 
-/// What a new RAID is made of.
+/// The name and member devices of a new RAID.
 #[options]
 pub struct CreateRaid {
-    /// The name. MAAS refuses a new one without.
+    /// The name of the RAID. Required when you create one.
     pub name: Option<String>,
-    /// The UUID. Default: a new one.
+    /// The UUID of the RAID. Default: a generated UUID.
     pub uuid: Option<String>,
-    /// The numbers of whole devices.
+    /// The IDs of the block devices to include.
     #[of(BlockDevice)]
     pub block_devices: Option<Vec<i64>>,
-    /// The numbers of partitions.
+    /// The IDs of the partitions to include.
     #[of(Partition)]
     pub partitions: Option<Vec<i64>>,
-    /// The numbers of devices that stand by.
+    /// The IDs of the block devices to use as spares.
     #[of(BlockDevice)]
     pub spare_devices: Option<Vec<i64>>,
-    /// The numbers of partitions that stand by.
+    /// The IDs of the partitions to use as spares.
     #[of(Partition)]
     pub spare_partitions: Option<Vec<i64>>,
 }
 
-/// What to change of a RAID.
+/// The fields to update on a RAID.
 #[options]
 pub struct UpdateRaid {
-    /// A new name.
+    /// The new name of the RAID.
     pub name: Option<String>,
-    /// The UUID.
+    /// The UUID of the RAID.
     pub uuid: Option<String>,
-    /// The numbers of devices to add.
+    /// The IDs of the block devices to add.
     #[of(BlockDevice)]
     pub add_block_devices: Option<Vec<i64>>,
-    /// The numbers of devices to remove.
+    /// The IDs of the block devices to remove.
     #[of(BlockDevice)]
     pub remove_block_devices: Option<Vec<i64>>,
-    /// The numbers of devices to add that stand by.
+    /// The IDs of the block devices to add as spares.
     #[of(BlockDevice)]
     pub add_spare_devices: Option<Vec<i64>>,
-    /// The numbers of devices to remove that stand by.
+    /// The IDs of the spare block devices to remove.
     #[of(BlockDevice)]
     pub remove_spare_devices: Option<Vec<i64>>,
-    /// The numbers of partitions to add.
+    /// The IDs of the partitions to add.
     #[of(Partition)]
     pub add_partitions: Option<Vec<i64>>,
-    /// The numbers of partitions to remove.
+    /// The IDs of the partitions to remove.
     #[of(Partition)]
     pub remove_partitions: Option<Vec<i64>>,
-    /// The numbers of partitions to add that stand by.
+    /// The IDs of the partitions to add as spares.
     #[of(Partition)]
     pub add_spare_partitions: Option<Vec<i64>>,
-    /// The numbers of partitions to remove that stand by.
+    /// The IDs of the spare partitions to remove.
     #[of(Partition)]
     pub remove_spare_partitions: Option<Vec<i64>>,
 }
 
-/// The software RAIDs of a node. They can be changed while the machine is Ready or Allocated.
+/// Manages the software RAIDs of a node. The machine must be Ready or Allocated to change them.
 #[calls(raids(#[of(Machine)] system_id), noun = "raid")]
 impl Raids {
-    /// All RAIDs of the node.
+    /// Lists all RAIDs of the node.
     #[get("nodes/{system_id}/raids/")]
     pub async fn list(&self) -> Result<List<Raid>, Error>;
 
-    /// One RAID.
+    /// Gets a RAID.
     #[get("nodes/{system_id}/raid/{raid}/")]
     pub async fn get(&self, #[of(Raid)] raid: i64) -> Result<Raid, Error>;
 
-    /// Makes a RAID of devices and partitions; its `virtual_device` is then formatted and mounted like a disk.
+    /// Creates a RAID from block devices and partitions. You can then format and mount its `virtual_device` like a
+    /// disk.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there are too few, or one is in use.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there are too few devices or one is already in use.
     #[post("nodes/{system_id}/raids/", administrator)]
     pub async fn create(&self, level: RaidLevel, options: &CreateRaid) -> Result<Raid, Error>;
 
-    /// Changes a RAID.
+    /// Updates a RAID.
     #[put("nodes/{system_id}/raid/{raid}/", administrator)]
     pub async fn update(&self, #[of(Raid)] raid: i64, options: &UpdateRaid) -> Result<Raid, Error>;
 
-    /// Takes a RAID apart. Answers whether there was one.
+    /// Deletes a RAID. Returns whether it existed.
     #[delete("nodes/{system_id}/raid/{raid}/", administrator)]
     pub async fn delete(&self, #[of(Raid)] raid: i64) -> Result<bool, Error>;
 }

@@ -1,21 +1,21 @@
-//! Partial objects.
+//! References to other MAAS objects.
 
 use sdk_transport::definition::model;
 
-/// A partial object that stands for a whole one.
+/// A reference to another MAAS object, containing only its identifying fields.
 #[model(names_any, text = "system_id")]
 pub struct Reference {
-    /// The number, if the object is known by one.
+    /// The ID of the object, if it has a numeric ID.
     pub id: Option<i64>,
-    /// The system id, if the object is a node.
+    /// The system ID, if the object is a node.
     pub system_id: Option<String>,
-    /// The name.
+    /// The name of the referenced object.
     pub name: Option<String>,
-    /// The name without domain, if the object is a node.
+    /// The hostname without the domain, if the object is a node.
     pub hostname: Option<String>,
-    /// Its path on the server.
+    /// The API path of the referenced object.
     pub resource_uri: Option<String>,
-    /// Whether more fields exist than are shown.
+    /// Whether MAAS returned only some of this object's fields.
     #[wire("__incomplete__")]
     pub incomplete: Option<bool>,
 }

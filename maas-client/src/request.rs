@@ -1,4 +1,4 @@
-//! Requests as plain values: what is sent is decided here, without a connection.
+//! Builds HTTP requests as plain values, without any I/O.
 
 use std::fmt;
 
@@ -55,22 +55,22 @@ pub(crate) fn call(
         .reads(operation.reads))
 }
 
-/// The body of [`Client::call`](crate::Client::call).
+/// The request body for [`Client::call`](crate::Client::call).
 #[derive(Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Body {
-    /// `application/x-www-form-urlencoded`, which nearly every operation takes.
+    /// A form (`application/x-www-form-urlencoded`). Almost all MAAS operations take a form.
     Form(Fields),
-    /// Anything else, with its content type.
+    /// A raw body with an explicit content type.
     Raw {
-        /// The content type, e.g. `application/octet-stream`.
+        /// The content type, such as `application/octet-stream`.
         content_type: String,
-        /// The bytes.
+        /// The content of the body.
         bytes: Bytes,
     },
 }
 
-/// Without the content, which may be secret.
+/// Omits the content, which may contain secrets.
 impl fmt::Debug for Body {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,4 +1,4 @@
-//! Addresses that always go to the same card.
+//! Reserved IPs: static DHCP leases for a MAC address.
 
 use sdk_transport::{
     Error, List, Patch,
@@ -7,55 +7,56 @@ use sdk_transport::{
 
 use crate::{Subnet, interface::mac_address};
 
-/// An address that MAAS's DHCP gives to one card only.
+/// A reserved IP: a static DHCP lease for one MAC address.
 #[model(key = "id")]
 pub struct ReservedIp {
-    /// The number.
+    /// The ID of the IP reservation.
     pub id: i64,
-    /// The address.
+    /// The IP address.
     pub ip: String,
-    /// The card's MAC address.
+    /// The MAC address that the IP address is reserved for.
     pub mac_address: Option<String>,
-    /// The subnet.
+    /// The subnet that contains the IP reservation.
     pub subnet: Option<Subnet>,
-    /// Free text.
+    /// A comment on the IP reservation.
     pub comment: String,
-    /// Its path on the server.
+    /// The API path of the IP reservation.
     pub resource_uri: String,
 }
 
-/// What a new reservation has.
+/// Optional settings for a new IP reservation.
 #[options]
 pub struct CreateReservedIp {
-    /// The number of the subnet. Default: the one that has the address.
+    /// The ID of the subnet. Default: the subnet that contains the address.
     #[of(Subnet)]
     pub subnet: Option<i64>,
-    /// Free text.
+    /// A comment on the IP reservation.
     pub comment: Option<String>,
 }
 
-/// What to change of a reservation.
+/// The fields to update on an IP reservation.
 #[options]
 pub struct UpdateReservedIp {
-    /// Free text.
+    /// A comment on the IP reservation.
     pub comment: Patch<String>,
 }
 
-/// Addresses that always go to the same card.
+/// Manages reserved IPs (static DHCP leases for a MAC address).
 #[calls(reserved_ips, noun = "reserved_ip")]
 impl ReservedIps {
-    /// All reservations.
+    /// Lists all IP reservations.
     #[get("reservedips/", since = "3.6")]
     pub async fn list(&self) -> Result<List<ReservedIp>, Error>;
 
-    /// One reservation.
+    /// Gets an IP reservation.
     #[get("reservedips/{reserved_ip}/", since = "3.6")]
     pub async fn get(&self, #[of(ReservedIp)] reserved_ip: i64) -> Result<ReservedIp, Error>;
 
-    /// Reserves an address for the card with this MAC address.
+    /// Reserves an IP address for a MAC address.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the address or the card has one already, or no subnet has the address.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the IP or MAC address already has a reservation, or no subnet
+    /// contains the IP address.
     #[post("reservedips/", administrator, since = "3.6")]
     pub async fn create(
         &self,
@@ -64,7 +65,7 @@ impl ReservedIps {
         options: &CreateReservedIp,
     ) -> Result<ReservedIp, Error>;
 
-    /// Changes a reservation.
+    /// Updates an IP reservation.
     #[put("reservedips/{reserved_ip}/", administrator, since = "3.6")]
     pub async fn update(
         &self,
@@ -72,7 +73,7 @@ impl ReservedIps {
         options: &UpdateReservedIp,
     ) -> Result<ReservedIp, Error>;
 
-    /// Ends a reservation. Answers whether there was one.
+    /// Deletes an IP reservation. Returns whether it existed.
     #[delete("reservedips/{reserved_ip}/", administrator, since = "3.6")]
     pub async fn delete(&self, #[of(ReservedIp)] reserved_ip: i64) -> Result<bool, Error>;
 }

@@ -5,49 +5,46 @@ use sdk_transport::{
     definition::{Key, calls, model, options},
 };
 
-/// A resource pool: machines set aside for a purpose. Each machine is in exactly one.
+/// A resource pool: a group of machines set aside for a purpose. Each machine belongs to exactly one resource pool.
 #[model(key = "name")]
 pub struct ResourcePool {
-    /// The number. The default pool has 0.
+    /// The ID of the resource pool. The default pool has ID 0.
     pub id: i64,
-    /// The unique name.
+    /// The unique name of the resource pool.
     pub name: String,
-    /// Free text.
+    /// A description of the resource pool.
     pub description: String,
-    /// Its path on the server.
+    /// The API path of the resource pool.
     pub resource_uri: String,
 }
 
-/// Beside its name, what a new resource pool has.
+/// Optional settings for a new resource pool.
 #[options]
 pub struct CreateResourcePool {
-    /// Free text.
+    /// A description of the resource pool.
     pub description: Option<String>,
 }
 
-/// What to change of a resource pool.
+/// The fields to update on a resource pool.
 #[options]
 pub struct UpdateResourcePool {
-    /// A new name.
+    /// The new name of the resource pool.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the resource pool.
     pub description: Patch<String>,
 }
 
-/// Resource pools.
+/// Manages resource pools.
 #[calls(resource_pools, noun = "resource_pool")]
 impl ResourcePools {
-    /// All resource pools that the user may see.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Lists the resource pools that are visible to you.
     #[get("resourcepools/")]
     pub async fn list(&self) -> Result<List<ResourcePool>, Error>;
 
-    /// The resource pool of this number or name; 0 is the default pool. A name is looked up in the list.
+    /// Gets a resource pool by ID or name. ID 0 is the default pool. A lookup by name lists all pools.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) if there is none that the user may see.
+    /// [`NotFound`](ErrorKind::NotFound) if you cannot see such a resource pool.
     pub async fn get(
         &self,
         #[of(ResourcePool)] pool: impl Into<Key>,
@@ -70,7 +67,7 @@ impl ResourcePools {
     /// Creates a resource pool.
     ///
     /// # Errors
-    /// [`AlreadyExists`](ErrorKind::AlreadyExists) if the name is taken.
+    /// [`AlreadyExists`](ErrorKind::AlreadyExists) if the name is in use.
     #[post("resourcepools/", administrator)]
     pub async fn create(
         &self,
@@ -78,10 +75,10 @@ impl ResourcePools {
         options: &CreateResourcePool,
     ) -> Result<ResourcePool, Error>;
 
-    /// Changes a resource pool.
+    /// Updates a resource pool.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) if there is none of this number.
+    /// [`NotFound`](ErrorKind::NotFound) if the resource pool does not exist.
     #[put("resourcepool/{pool}/", administrator)]
     pub async fn update(
         &self,
@@ -89,10 +86,10 @@ impl ResourcePools {
         options: &UpdateResourcePool,
     ) -> Result<ResourcePool, Error>;
 
-    /// Deletes a resource pool. Answers whether there was one.
+    /// Deletes a resource pool. Returns whether it existed.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) for the default pool and for one that has machines.
+    /// [`BadRequest`](ErrorKind::BadRequest) if the pool is the default pool or still contains machines.
     #[delete("resourcepool/{pool}/", administrator)]
     pub async fn delete(&self, #[of(ResourcePool)] pool: i64) -> Result<bool, Error>;
 }

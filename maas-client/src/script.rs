@@ -1,4 +1,4 @@
-//! Scripts that run while machines are commissioned, tested or released.
+//! Commissioning, testing, release and deployment scripts.
 
 use bytes::Bytes;
 use jiff::Timestamp;
@@ -11,205 +11,205 @@ use sdk_transport::{
 
 use crate::{UserData, options::CommaList};
 
-/// When a script runs.
+/// The phase in which a script runs.
 #[open_enum]
 pub enum ScriptType {
-    /// While a machine is commissioned.
+    /// Runs during commissioning.
     Commissioning = (0, "commissioning", "Commissioning script"),
-    /// While hardware is tested.
+    /// Runs during hardware testing.
     #[default]
     Testing = (2, "testing", "Testing script"),
-    /// Before a machine is released (MAAS 3.5 or newer).
+    /// Runs before a machine is released (MAAS 3.5 or newer).
     Release = (3, "release", "Release script"),
-    /// While a machine is deployed (MAAS 3.8 or newer).
+    /// Runs during deployment (MAAS 3.8 or newer).
     Deployment = (4, "deployment", "Deployment script"),
 }
 
-/// What hardware something is about.
+/// The hardware category of a script or device.
 #[open_enum]
 pub enum HardwareType {
-    /// The whole node.
+    /// The node as a whole.
     #[default]
     Node = (0, "node", "Node"),
-    /// Processors.
+    /// CPU hardware.
     Cpu = (1, "cpu", "CPU"),
-    /// Memory.
+    /// Memory (RAM) hardware.
     Memory = (2, "memory", "Memory"),
-    /// Disks.
+    /// Storage hardware, such as disks.
     Storage = (3, "storage", "Storage"),
-    /// Network cards.
+    /// Network hardware, such as NICs.
     Network = (4, "network", "Network"),
-    /// Graphics cards.
+    /// GPU hardware.
     Gpu = (5, "gpu", "GPU"),
 }
 
-/// What may run beside a script.
+/// Whether a script can run in parallel with other scripts.
 #[open_enum(sends_number)]
 pub enum ScriptParallel {
-    /// Nothing.
+    /// The script runs alone.
     #[default]
     Disabled = (0, "disabled", "Disabled"),
-    /// The same script for other hardware.
+    /// The script can run in parallel with instances of itself for other devices.
     Instance = (1, "instance", "Run along other instances of this script"),
-    /// Any script.
+    /// The script can run in parallel with any other script.
     Any = (2, "any", "Run along any other script."),
 }
 
-/// An earlier text of a script.
+/// A revision of a script's content.
 #[model(key = "id")]
 pub struct ScriptRevision {
-    /// The number.
+    /// The ID of the revision.
     pub id: i64,
-    /// What was said of it.
+    /// The comment on this revision.
     pub comment: Option<String>,
-    /// When it came.
+    /// When the revision was created.
     pub created: Option<Timestamp>,
-    /// The text in base64, if it was asked for.
+    /// The base64-encoded script content, if requested.
     pub data: Option<String>,
 }
 
-/// A script that runs on machines.
+/// A script that MAAS runs on machines, for example during commissioning or testing.
 #[model(key = "name", names(CommissioningScript))]
 pub struct Script {
-    /// The number.
+    /// The ID of the script.
     pub id: i64,
-    /// The unique name.
+    /// The unique name of the script.
     pub name: String,
-    /// The title.
+    /// The display title of the script.
     pub title: String,
-    /// Free text.
+    /// A description of the script.
     pub description: String,
-    /// When it runs.
+    /// The phase in which the script runs.
     #[wire("type")]
     pub kind: ScriptType,
-    /// The same as the server shows it.
+    /// The display name of `kind`.
     pub type_name: String,
-    /// What hardware it is for.
+    /// The hardware category that the script applies to.
     pub hardware_type: HardwareType,
-    /// The same as the server shows it.
+    /// The display name of `hardware_type`.
     pub hardware_type_name: String,
-    /// Tags, by which it can be chosen.
+    /// Tags that can be used to select the script.
     pub tags: Vec<String>,
-    /// What may run beside it.
+    /// Whether the script can run in parallel with other scripts.
     pub parallel: ScriptParallel,
-    /// The same as the server shows it.
+    /// The display name of `parallel`.
     pub parallel_name: String,
-    /// What it tells beside its output, by name.
+    /// The definitions of the results that the script reports, keyed by name.
     pub results: Value,
-    /// What it takes, by name.
+    /// The parameters that the script accepts, keyed by name.
     pub parameters: Map<String, Value>,
-    /// What is installed before it runs, by kind.
+    /// The packages to install before the script runs, keyed by package source.
     pub packages: Map<String, Value>,
-    /// The longest time it may take, as `H:MM:SS`.
+    /// The script's time limit, as `H:MM:SS`.
     pub timeout: String,
-    /// Whether it destroys data.
+    /// Whether the script destroys data.
     pub destructive: bool,
-    /// Whether it comes with MAAS.
+    /// Whether the script is built into MAAS.
     pub default: bool,
-    /// The hardware that it is for, as modalias or PCI or USB numbers.
+    /// The hardware that the script applies to, as modalias strings or PCI or USB IDs.
     pub for_hardware: Vec<String>,
-    /// Whether it may restart the machine.
+    /// Whether the script may reboot the machine.
     pub may_reboot: bool,
-    /// Whether commissioning begins again after it.
+    /// Whether commissioning runs again after the script.
     pub recommission: bool,
-    /// Whether it runs with the network as configured.
+    /// Whether the machine's network configuration is applied before the script runs.
     pub apply_configured_networking: bool,
-    /// Its texts, the newest first.
+    /// The revisions of the script, newest first.
     pub history: Vec<ScriptRevision>,
-    /// Its path on the server; without a slash at the end.
+    /// The API path of the script, without a trailing slash.
     pub resource_uri: String,
 }
 
-/// Which scripts to list.
+/// A filter for listing scripts.
 #[options(filter)]
 pub struct ScriptFilter {
-    /// When they run.
+    /// Only scripts that run in this phase.
     #[wire("type")]
     pub kind: Option<ScriptType>,
-    /// What hardware they are for.
+    /// Only scripts for this hardware category.
     pub hardware_type: Option<HardwareType>,
-    /// Whether to add their texts.
+    /// Whether to include the script content.
     pub include_script: Option<bool>,
-    /// Names and tags.
+    /// Only scripts with these names or tags.
     pub filters: Option<CommaList>,
 }
 
-/// Beside name and text, what a new script has. What its text says in its head wins.
+/// Optional settings for a new script. Metadata embedded in the script's header takes precedence.
 #[options]
 pub struct CreateScript {
-    /// The title.
+    /// The display title of the script.
     pub title: Option<String>,
-    /// Free text.
+    /// A description of the script.
     pub description: Option<String>,
-    /// Tags, by which it can be chosen.
+    /// Tags that can be used to select the script.
     pub tags: Option<CommaList>,
-    /// When it runs.
+    /// The phase in which the script runs.
     #[wire("type")]
     pub kind: Option<ScriptType>,
-    /// What hardware it is for.
+    /// The hardware category that the script applies to.
     pub hardware_type: Option<HardwareType>,
-    /// What may run beside it.
+    /// Whether the script can run in parallel with other scripts.
     pub parallel: Option<ScriptParallel>,
-    /// The longest time it may take, in seconds.
+    /// The script's time limit, in seconds.
     #[wire("timeout")]
     pub time_limit: Option<u32>,
-    /// Whether it destroys data.
+    /// Whether the script destroys data.
     pub destructive: Option<bool>,
-    /// What to say of this text.
+    /// A comment on this revision of the script.
     pub comment: Option<String>,
-    /// The hardware that it is for, as modalias or PCI or USB numbers.
+    /// The hardware that the script applies to, as modalias strings or PCI or USB IDs.
     pub for_hardware: Option<CommaList>,
-    /// Whether it may restart the machine.
+    /// Whether the script may reboot the machine.
     pub may_reboot: Option<bool>,
-    /// Whether commissioning begins again after it.
+    /// Whether commissioning runs again after the script.
     pub recommission: Option<bool>,
-    /// Whether it runs with the network as configured.
+    /// Whether the machine's network configuration is applied before the script runs.
     pub apply_configured_networking: Option<bool>,
 }
 
-/// What to change of a script.
+/// The fields to update on a script.
 #[options]
 pub struct UpdateScript {
-    /// A new text; the old one stays in its history.
+    /// The new content. The previous content stays in the revision history.
     pub script: Option<String>,
-    /// The title.
+    /// The display title of the script.
     pub title: Option<String>,
-    /// Free text.
+    /// A description of the script.
     pub description: Option<String>,
-    /// Tags, by which it can be chosen.
+    /// Tags that can be used to select the script.
     pub tags: Option<CommaList>,
-    /// When it runs.
+    /// The phase in which the script runs.
     #[wire("type")]
     pub kind: Option<ScriptType>,
-    /// What hardware it is for.
+    /// The hardware category that the script applies to.
     pub hardware_type: Option<HardwareType>,
-    /// What may run beside it.
+    /// Whether the script can run in parallel with other scripts.
     pub parallel: Option<ScriptParallel>,
-    /// The longest time it may take, in seconds.
+    /// The script's time limit, in seconds.
     #[wire("timeout")]
     pub time_limit: Option<u32>,
-    /// Whether it destroys data.
+    /// Whether the script destroys data.
     pub destructive: Option<bool>,
-    /// What to say of the new text.
+    /// A comment on the new revision of the script.
     pub comment: Option<String>,
-    /// The hardware that it is for, as modalias or PCI or USB numbers.
+    /// The hardware that the script applies to, as modalias strings or PCI or USB IDs.
     pub for_hardware: Option<CommaList>,
-    /// Whether it may restart the machine.
+    /// Whether the script may reboot the machine.
     pub may_reboot: Option<bool>,
-    /// Whether commissioning begins again after it.
+    /// Whether commissioning runs again after the script.
     pub recommission: Option<bool>,
-    /// Whether it runs with the network as configured.
+    /// Whether the machine's network configuration is applied before the script runs.
     pub apply_configured_networking: Option<bool>,
 }
 
-/// Scripts that run while machines are commissioned, tested or released.
+/// Manages the scripts that run during commissioning, testing and release.
 #[calls(scripts, noun = "script")]
 impl Scripts {
-    /// The scripts that the filter lets through.
+    /// Lists the scripts that match the filter.
     #[get("scripts/")]
     pub async fn list(&self, filter: &ScriptFilter) -> Result<List<Script>, Error>;
 
-    /// One script, perhaps with the texts of its history.
+    /// Gets a script. Set `include_script` to include the content of its revisions.
     #[get("scripts/{script}")]
     pub async fn get(
         &self,
@@ -217,10 +217,10 @@ impl Scripts {
         include_script: Option<bool>,
     ) -> Result<Script, Error>;
 
-    /// Creates a script with this text.
+    /// Creates a script with the given content.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the name is taken, or the text is no script.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the name is in use or the content is not a valid script.
     #[post("scripts/", administrator)]
     pub async fn create(
         &self,
@@ -229,7 +229,7 @@ impl Scripts {
         options: &CreateScript,
     ) -> Result<Script, Error>;
 
-    /// Changes a script.
+    /// Updates a script.
     #[put("scripts/{name}", administrator)]
     pub async fn update(
         &self,
@@ -237,14 +237,14 @@ impl Scripts {
         options: &UpdateScript,
     ) -> Result<Script, Error>;
 
-    /// Deletes a script. Answers whether there was one.
+    /// Deletes a script. Returns whether it existed.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it comes with MAAS.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the script is built into MAAS.
     #[delete("scripts/{script}", administrator)]
     pub async fn delete(&self, #[of(Script)] script: &str) -> Result<bool, Error>;
 
-    /// The text of a script, or that of a revision.
+    /// Downloads the content of a script or of one of its revisions.
     #[get("scripts/{script}", op = "download")]
     pub async fn download(
         &self,
@@ -252,7 +252,7 @@ impl Scripts {
         #[of(ScriptRevision)] revision: Option<i64>,
     ) -> Result<Bytes, Error>;
 
-    /// Goes back to an earlier text: to the revision of this number, or so many steps (`-1`).
+    /// Reverts a script to an earlier revision. `to` is a revision ID, or a negative number of steps such as `-1`.
     #[post("scripts/{script}", op = "revert", administrator)]
     pub async fn revert(
         &self,
@@ -260,49 +260,49 @@ impl Scripts {
         #[of(ScriptRevision)] to: impl Into<Key>,
     ) -> Result<Script, Error>;
 
-    /// Adds a tag.
+    /// Adds a tag to a script.
     #[post("scripts/{script}", op = "add_tag", administrator, idempotent)]
     pub async fn add_tag(&self, #[of(Script)] script: &str, tag: &str) -> Result<Script, Error>;
 
-    /// Removes a tag.
+    /// Removes a tag from a script.
     #[post("scripts/{script}", op = "remove_tag", administrator, idempotent)]
     pub async fn remove_tag(&self, #[of(Script)] script: &str, tag: &str) -> Result<Script, Error>;
 }
 
-/// A commissioning script as it was shown before MAAS 2.3.
+/// A commissioning script in the legacy format used before MAAS 2.3.
 #[model(key = "name", names(Script))]
 pub struct CommissioningScript {
-    /// The name.
+    /// The name of the commissioning script.
     pub name: String,
-    /// The text, in base64.
+    /// The script content, base64-encoded.
     pub content: String,
-    /// What to use instead.
+    /// A deprecation notice that names the API to use instead.
     pub deprecated: String,
-    /// Its path on the server; without a slash at the end.
+    /// The API path of the commissioning script, without a trailing slash.
     pub resource_uri: String,
 }
 
-/// Commissioning scripts as before MAAS 2.3; [`Scripts`] has replaced them.
+/// Manages commissioning scripts through the legacy API from before MAAS 2.3. Use [`Scripts`] instead.
 #[calls(commissioning_scripts, noun = "commissioning_script")]
 impl CommissioningScripts {
-    /// The names of all commissioning scripts.
+    /// Lists the names of all commissioning scripts.
     #[get("commissioning-scripts/", administrator)]
     pub async fn list(&self) -> Result<Vec<String>, Error>;
 
-    /// The text of a script.
+    /// Gets the content of a commissioning script.
     #[get("commissioning-scripts/{script}", administrator)]
     pub async fn get(&self, #[of(Script)] script: &str) -> Result<Bytes, Error>;
 
-    /// Creates a script.
+    /// Creates a commissioning script.
     #[post("commissioning-scripts/", files, administrator)]
     pub async fn create(&self, name: &str, content: UserData)
     -> Result<CommissioningScript, Error>;
 
-    /// Changes the text of a script.
+    /// Replaces the content of a commissioning script.
     #[put("commissioning-scripts/{script}", files, administrator)]
     pub async fn update(&self, #[of(Script)] script: &str, content: UserData) -> Result<(), Error>;
 
-    /// Deletes a script. Answers whether there was one.
+    /// Deletes a commissioning script. Returns whether it existed.
     #[delete("commissioning-scripts/{script}", administrator)]
     pub async fn delete(&self, #[of(Script)] script: &str) -> Result<bool, Error>;
 }

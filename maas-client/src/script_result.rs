@@ -13,159 +13,159 @@ use crate::{
     Controller, Device, HardwareType, Machine, Reference, ScriptStatus, options::CommaList,
 };
 
-/// What a set of scripts was run for.
+/// The phase that a set of script results belongs to.
 #[open_enum]
 pub enum ResultType {
-    /// Commissioning.
+    /// Results of commissioning.
     #[default]
     Commissioning = (0, "commissioning", "Commissioning"),
-    /// Installation of an operating system.
+    /// Results of installing the operating system.
     Installation = (1, "installation", "Installation"),
-    /// Hardware tests.
+    /// Results of hardware tests.
     Testing = (2, "testing", "Testing"),
-    /// Release.
+    /// Results of release scripts.
     Release = (3, "release", "Release"),
-    /// Deployment (MAAS 3.8 or newer).
+    /// Results of deployment scripts (MAAS 3.8 or newer).
     Deployment = (4, "deployment", "Deployment"),
 }
 
 /// The result of one script.
 #[model(key = "id")]
 pub struct ScriptResult {
-    /// The number.
+    /// The ID of the script result.
     pub id: i64,
     /// The script's name.
     pub name: String,
-    /// How it ended.
+    /// The status of the script run.
     pub status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `status`.
     pub status_name: String,
-    /// The exit status.
+    /// The exit status of the script.
     pub exit_status: Option<i64>,
-    /// When it was made.
+    /// When the result was created.
     pub created: Option<Timestamp>,
-    /// When it last changed.
+    /// When the script result was last modified.
     pub updated: Option<Timestamp>,
-    /// When it began.
+    /// When the script started.
     pub started: Option<Timestamp>,
-    /// When it ended.
+    /// When the script finished.
     pub ended: Option<Timestamp>,
-    /// How long it took, as `H:MM:SS`.
+    /// The run time, as `H:MM:SS`.
     pub runtime: String,
-    /// How long such a run takes as a rule, as `H:MM:SS`.
+    /// The estimated run time, as `H:MM:SS`.
     pub estimated_runtime: String,
-    /// When it began, in seconds since 1970.
+    /// When the script started, as a Unix timestamp in seconds.
     pub starttime: Option<f64>,
-    /// When it ended, in seconds since 1970.
+    /// When the script finished, as a Unix timestamp in seconds.
     pub endtime: Option<f64>,
-    /// What it was given, by name.
+    /// The parameters that the script ran with, keyed by name.
     pub parameters: Map<String, Value>,
-    /// The script's number.
+    /// The ID of the script.
     pub script_id: Option<i64>,
-    /// The number of the script's revision.
+    /// The ID of the script revision that ran.
     pub script_revision_id: Option<i64>,
-    /// Whether its failure does not count.
+    /// Whether a failure of this script is suppressed (ignored).
     pub suppressed: bool,
-    /// Everything it wrote, in base64, if it was asked for.
+    /// The combined stdout and stderr, base64-encoded. Set only if output was requested.
     pub output: Option<String>,
-    /// What it wrote to its standard output, in base64, if it was asked for.
+    /// The standard output, base64-encoded. Set only if output was requested.
     pub stdout: Option<String>,
-    /// What it wrote to its standard error, in base64, if it was asked for.
+    /// The standard error output, base64-encoded. Set only if output was requested.
     pub stderr: Option<String>,
-    /// The results that it wrote in YAML, in base64, if it was asked for.
+    /// The script's YAML results, base64-encoded. Set only if output was requested.
     pub result: Option<String>,
 }
 
 /// The results of scripts that ran together.
 #[model(key = "id")]
 pub struct ScriptSet {
-    /// The number.
+    /// The ID of the script set.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// What it was run for.
+    /// The phase that the scripts ran in, such as commissioning or testing.
     #[wire("type")]
     pub kind: ResultType,
-    /// The same as the server shows it.
+    /// The display name of `kind`.
     pub type_name: String,
-    /// How it ended: as the worst of its scripts.
+    /// The overall status, which is the worst status of any script in the set.
     pub status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `status`.
     pub status_name: String,
-    /// When it began.
+    /// When the first script started.
     pub started: Option<Timestamp>,
-    /// When it ended.
+    /// When the last script finished.
     pub ended: Option<Timestamp>,
-    /// How long it took, as `H:MM:SS`.
+    /// The run time, as `H:MM:SS`.
     pub runtime: String,
-    /// When the machine was last heard of.
+    /// When the machine last contacted MAAS during the run.
     pub last_ping: Option<Timestamp>,
     /// The result of each script.
     pub results: Vec<ScriptResult>,
-    /// Its path on the server.
+    /// The API path of the script set.
     pub resource_uri: String,
 }
 
-/// Which results to list.
+/// A filter for listing script results.
 #[options(filter)]
 pub struct ScriptResultFilter {
-    /// What the scripts were run for.
+    /// Only results from this phase, such as commissioning or testing.
     #[wire("type")]
     pub kind: Option<ResultType>,
-    /// What hardware they are for.
+    /// Only results of scripts for this hardware category.
     pub hardware_type: Option<HardwareType>,
-    /// Whether to add what they wrote.
+    /// Whether to include the scripts' output.
     pub include_output: Option<bool>,
-    /// Names and tags of scripts, and names of hardware such as `sda`.
+    /// Only results that match these script names, script tags or device names, such as `sda`.
     pub filters: Option<CommaList>,
 }
 
-/// Which parts of one result to read.
+/// Selects which script results of a script set to return.
 #[options(filter)]
 pub struct ScriptResultParts {
-    /// What hardware the scripts are for.
+    /// Only results of scripts for this hardware category.
     pub hardware_type: Option<HardwareType>,
-    /// Whether to add what they wrote.
+    /// Whether to include the scripts' output.
     pub include_output: Option<bool>,
-    /// Names and tags of scripts, and names of hardware such as `sda`.
+    /// Only results that match these script names, script tags or device names, such as `sda`.
     pub filters: Option<CommaList>,
 }
 
-/// What to download of a result.
+/// Selects which script output to download, and in which format.
 #[options(filter)]
 pub struct DownloadResult {
-    /// What hardware the scripts are for.
+    /// Only results of scripts for this hardware category.
     pub hardware_type: Option<HardwareType>,
-    /// Names and tags of scripts, and names of hardware such as `sda`.
+    /// Only results that match these script names, script tags or device names, such as `sda`.
     pub filters: Option<CommaList>,
-    /// `combined` (the default), `stdout`, `stderr`, `result` or `all`.
+    /// The output to download: `combined` (the default), `stdout`, `stderr`, `result` or `all`.
     pub output: Option<String>,
-    /// `txt` (the default) or `tar.xz`.
+    /// The download format: `txt` (the default) or `tar.xz`.
     pub filetype: Option<String>,
 }
 
-/// Which results to change, and how.
+/// Selects script results and sets whether their failures are suppressed.
 #[options]
 pub struct UpdateScriptResult {
-    /// Whether failures do not count.
+    /// Whether to suppress (ignore) failures of the selected scripts.
     pub suppressed: Option<bool>,
-    /// What hardware the scripts are for.
+    /// Only results of scripts for this hardware category.
     pub hardware_type: Option<HardwareType>,
-    /// Whether to answer what they wrote.
+    /// Whether to include the scripts' output in the response.
     pub include_output: Option<bool>,
-    /// Names and tags of scripts, and names of hardware such as `sda`.
+    /// Only results that match these script names, script tags or device names, such as `sda`.
     pub filters: Option<CommaList>,
 }
 
-/// The results of the scripts of a machine. A result is named by its number, or `current-commissioning`, `current-testing` or
-/// `current-installation`.
+/// Manages the script results of a node. Identify a script set by ID, or as `current-commissioning`, `current-testing`
+/// or `current-installation`.
 #[calls(script_results(#[of(Machine, Device, Controller)] system_id), noun = "script_result")]
 impl ScriptResults {
-    /// All results that the filter lets through, the newest first.
+    /// Lists the script sets that match the filter, newest first.
     #[get("nodes/{system_id}/results/")]
     pub async fn list(&self, filter: &ScriptResultFilter) -> Result<List<ScriptSet>, Error>;
 
-    /// One result.
+    /// Gets a set of script results.
     #[get("nodes/{system_id}/results/{result}/")]
     pub async fn get(
         &self,
@@ -173,7 +173,7 @@ impl ScriptResults {
         parts: &ScriptResultParts,
     ) -> Result<ScriptSet, Error>;
 
-    /// Lets failures count or not.
+    /// Sets whether failed script results are suppressed.
     #[put("nodes/{system_id}/results/{result}/", administrator)]
     pub async fn update(
         &self,
@@ -181,14 +181,14 @@ impl ScriptResults {
         options: &UpdateScriptResult,
     ) -> Result<ScriptSet, Error>;
 
-    /// Deletes a result. Answers whether there was one.
+    /// Deletes a set of script results. Returns whether it existed.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it is the current one.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if it is the node's current script set.
     #[delete("nodes/{system_id}/results/{result}/", administrator)]
     pub async fn delete(&self, #[of(ScriptSet)] result: impl Into<Key>) -> Result<bool, Error>;
 
-    /// What the scripts wrote, as text or as an archive.
+    /// Downloads script output as text or as an archive.
     #[get("nodes/{system_id}/results/{result}/", op = "download")]
     pub async fn download(
         &self,
@@ -197,45 +197,45 @@ impl ScriptResults {
     ) -> Result<Bytes, Error>;
 }
 
-/// The result of a script, as it was shown before MAAS 2.3.
+/// A script result in the legacy format used before MAAS 2.3.
 #[model(key = "id")]
 pub struct NodeResult {
-    /// The number.
+    /// The ID of the result.
     pub id: i64,
     /// The script's name.
     pub name: String,
-    /// The exit status.
+    /// The exit status of the script.
     pub script_result: i64,
-    /// 0 for commissioning, 1 for installation, 2 for tests.
+    /// The phase that the script ran in: 0 for commissioning, 1 for installation, 2 for testing.
     pub result_type: i64,
-    /// The node.
+    /// The node that the script ran on.
     pub node: Option<Reference>,
-    /// What it wrote, in base64.
+    /// The script's output, base64-encoded.
     pub data: String,
-    /// When it came.
+    /// When the result was created.
     pub created: Option<Timestamp>,
-    /// When it last changed.
+    /// When the result was last modified.
     pub updated: Option<Timestamp>,
-    /// Its path on the server.
+    /// The API path of the result.
     pub resource_uri: String,
 }
 
-/// Which of these results to list.
+/// A filter for listing results.
 #[options(filter)]
 pub struct NodeResultFilter {
-    /// The node's system id.
+    /// Only results for nodes with these system IDs.
     #[of(Machine, Device, Controller)]
     pub system_id: Option<Vec<String>>,
-    /// The script's name.
+    /// Only results of scripts with these names.
     pub name: Option<Vec<String>>,
-    /// 0 for commissioning, 1 for installation, 2 for tests.
+    /// Only results from this phase: 0 for commissioning, 1 for installation, 2 for testing.
     pub result_type: Option<i64>,
 }
 
-/// The results of scripts, as they were shown before MAAS 2.3; [`ScriptResults`] has replaced it.
+/// Reads script results through the legacy API from before MAAS 2.3. Use [`ScriptResults`] instead.
 #[calls(node_results, noun = "node_result")]
 impl NodeResults {
-    /// The results of commissioning and other scripts.
+    /// Lists the results of commissioning and other scripts.
     #[get("installation-results/")]
     pub async fn list(&self, filter: &NodeResultFilter) -> Result<List<NodeResult>, Error>;
 }

@@ -1,4 +1,4 @@
-//! Spaces: VLANs that may reach each other.
+//! Spaces: groups of VLANs that can communicate with each other.
 
 use sdk_transport::{
     Error, List,
@@ -7,47 +7,47 @@ use sdk_transport::{
 
 use crate::{Subnet, Vlan};
 
-/// A space: VLANs whose subnets may reach each other.
+/// A space: a group of VLANs whose subnets can communicate with each other.
 #[model(key = "name")]
 pub struct Space {
-    /// The number; -1 stands for all VLANs without a space.
+    /// The ID of the space. -1 is the placeholder for VLANs that are in no space.
     pub id: i64,
-    /// The name.
+    /// The name of the space.
     pub name: String,
-    /// Free text.
+    /// A description of the space.
     pub description: String,
-    /// Its VLANs.
+    /// The VLANs of the space.
     pub vlans: Vec<Vlan>,
-    /// Their subnets.
+    /// The subnets in the space.
     pub subnets: Vec<Subnet>,
-    /// Its path on the server.
+    /// The API path of the space.
     pub resource_uri: String,
 }
 
-/// Beside its name, what a new space has.
+/// Optional settings for a new space.
 #[options]
 pub struct CreateSpace {
-    /// Free text.
+    /// A description of the space.
     pub description: Option<String>,
 }
 
-/// What to change of a space.
+/// The fields to update on a space.
 #[options]
 pub struct UpdateSpace {
-    /// A new name.
+    /// The new name of the space.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the space.
     pub description: Option<String>,
 }
 
-/// Spaces. One is named by its number or its name.
+/// Manages network spaces. Identify a space by ID or name.
 #[calls(spaces, noun = "space")]
 impl Spaces {
-    /// All spaces, and one for the VLANs without any.
+    /// Lists all spaces, including a placeholder for VLANs that are in no space.
     #[get("spaces/")]
     pub async fn list(&self) -> Result<List<Space>, Error>;
 
-    /// One space.
+    /// Gets a space.
     #[get("spaces/{space}/")]
     pub async fn get(&self, #[of(Space)] space: impl Into<Key>) -> Result<Space, Error>;
 
@@ -58,7 +58,7 @@ impl Spaces {
     #[post("spaces/", administrator)]
     pub async fn create(&self, name: &str, options: &CreateSpace) -> Result<Space, Error>;
 
-    /// Changes a space.
+    /// Updates a space.
     #[put("spaces/{space}/", administrator)]
     pub async fn update(
         &self,
@@ -66,7 +66,7 @@ impl Spaces {
         options: &UpdateSpace,
     ) -> Result<Space, Error>;
 
-    /// Deletes a space, also one in use: its VLANs then have none. Answers whether there was one.
+    /// Deletes a space, even if it is in use. Its VLANs are left without a space. Returns whether it existed.
     #[delete("spaces/{space}/", administrator)]
     pub async fn delete(&self, #[of(Space)] space: impl Into<Key>) -> Result<bool, Error>;
 }

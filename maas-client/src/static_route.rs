@@ -1,4 +1,4 @@
-//! Routes that machines get beside the default one.
+//! Static routes between subnets.
 
 use sdk_transport::{
     Error, List,
@@ -7,57 +7,57 @@ use sdk_transport::{
 
 use crate::Subnet;
 
-/// A route that machines on one subnet get to another.
+/// A static route that MAAS configures on the machines in a subnet.
 #[model(key = "id")]
 pub struct StaticRoute {
-    /// The number.
+    /// The ID of the static route.
     pub id: i64,
-    /// Machines with an address on this subnet get the route.
+    /// The source subnet. Machines with an address in this subnet get the route.
     pub source: Option<Subnet>,
-    /// Where it leads.
+    /// The destination subnet.
     pub destination: Option<Subnet>,
     /// The gateway's address on the source subnet.
     pub gateway_ip: String,
-    /// The weight; smaller ones win.
+    /// The route metric. Routes with lower values are preferred.
     pub metric: i64,
-    /// Its path on the server.
+    /// The API path of the static route.
     pub resource_uri: String,
 }
 
-/// Beside its ends, what a new route has.
+/// Optional settings for a new static route.
 #[options]
 pub struct CreateStaticRoute {
-    /// The weight; smaller ones win.
+    /// The route metric. Routes with lower values are preferred.
     pub metric: Option<u32>,
 }
 
-/// What to change of a route.
+/// The fields to update on a static route.
 #[options]
 pub struct UpdateStaticRoute {
-    /// The subnet whose machines get it.
+    /// The source subnet. Machines with an address in this subnet get the route.
     #[of(Subnet)]
     pub source: Option<Key>,
-    /// The subnet to which it leads.
+    /// The destination subnet.
     #[of(Subnet)]
     pub destination: Option<Key>,
     /// The gateway's address on the source subnet.
     pub gateway_ip: Option<String>,
-    /// The weight; smaller ones win.
+    /// The route metric. Routes with lower values are preferred.
     pub metric: Option<u32>,
 }
 
-/// Routes that machines get beside the default one.
+/// Manages static routes between subnets.
 #[calls(static_routes, noun = "static_route")]
 impl StaticRoutes {
-    /// All routes.
+    /// Lists all static routes.
     #[get("static-routes/")]
     pub async fn list(&self) -> Result<List<StaticRoute>, Error>;
 
-    /// One route.
+    /// Gets a static route.
     #[get("static-routes/{static_route}/")]
     pub async fn get(&self, #[of(StaticRoute)] static_route: i64) -> Result<StaticRoute, Error>;
 
-    /// Creates a route from one subnet to another by way of a gateway on the first.
+    /// Creates a static route from a source subnet to a destination subnet. The gateway must be in the source subnet.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if the gateway is not on the source subnet.
@@ -70,7 +70,7 @@ impl StaticRoutes {
         options: &CreateStaticRoute,
     ) -> Result<StaticRoute, Error>;
 
-    /// Changes a route.
+    /// Updates a static route.
     #[put("static-routes/{static_route}/", administrator)]
     pub async fn update(
         &self,
@@ -78,7 +78,7 @@ impl StaticRoutes {
         options: &UpdateStaticRoute,
     ) -> Result<StaticRoute, Error>;
 
-    /// Deletes a route. Answers whether there was one.
+    /// Deletes a static route. Returns whether it existed.
     #[delete("static-routes/{static_route}/", administrator)]
     pub async fn delete(&self, #[of(StaticRoute)] static_route: i64) -> Result<bool, Error>;
 }

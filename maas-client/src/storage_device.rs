@@ -1,4 +1,4 @@
-//! What volume groups, RAIDs and bcaches are made of.
+//! The member devices of volume groups, RAIDs and bcaches.
 
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
@@ -7,7 +7,7 @@ use sdk_transport::definition::{Described, Recorded, Type, readable};
 
 use crate::{BlockDevice, Partition};
 
-/// A block device or a partition: what volume groups, RAIDs and bcaches are made of.
+/// A block device or partition that is a member of a volume group, RAID or bcache.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(untagged)]
 #[non_exhaustive]
@@ -19,7 +19,7 @@ pub enum StorageDevice {
 }
 
 impl StorageDevice {
-    /// The size, in bytes.
+    /// Returns the size of the device, in bytes.
     pub fn size(&self) -> u64 {
         match self {
             Self::BlockDevice(device) => device.size,

@@ -11,262 +11,260 @@ use sdk_transport::{
 
 use crate::{Fabric, Vlan, options::CommaList};
 
-/// How a subnet's addresses get reverse DNS.
+/// The reverse DNS mode of a subnet.
 #[open_enum(sends_number)]
 pub enum RdnsMode {
-    /// None.
+    /// MAAS creates no reverse DNS zone.
     Disabled = (0, "disabled", "Disabled"),
-    /// A zone of the subnet's own.
+    /// MAAS creates a reverse DNS zone for the subnet.
     Enabled = (1, "enabled", "Enabled"),
-    /// The smallest classless delegation (RFC 2317).
+    /// MAAS also supports classless reverse delegation (RFC 2317) for small subnets.
     #[default]
     Rfc2317 = (2, "rfc2317", "RFC 2317"),
 }
 
-/// A subnet.
+/// An IPv4 or IPv6 subnet that MAAS knows.
 #[model(key = "id")]
 pub struct Subnet {
-    /// The number; the first one is 1.
+    /// The ID of the subnet. IDs start at 1.
     pub id: i64,
-    /// The name; not unique.
+    /// The name of the subnet. Names do not have to be unique.
     pub name: String,
-    /// Free text.
+    /// A description of the subnet.
     pub description: String,
-    /// The network, e.g. `10.10.0.0/24` or `2001:db8::/64`.
+    /// The CIDR of the subnet, such as `10.10.0.0/24` or `2001:db8::/64`.
     pub cidr: String,
-    /// The VLAN.
+    /// The VLAN that the subnet is on.
     pub vlan: Option<Vlan>,
-    /// The space's name, or `undefined`.
+    /// The name of the space, or `undefined` if the subnet is in no space.
     pub space: Option<String>,
-    /// The gateway's address; empty after it was cleared.
+    /// The IP address of the gateway. Empty if the gateway was cleared.
     pub gateway_ip: Option<String>,
     /// The addresses of the DNS servers.
     pub dns_servers: Vec<String>,
-    /// How addresses get reverse DNS.
+    /// The reverse DNS mode of the subnet.
     pub rdns_mode: RdnsMode,
-    /// Whether MAAS scans for devices here.
+    /// Whether MAAS actively scans the subnet for hosts.
     pub active_discovery: bool,
     /// Whether machines may use MAAS for DNS.
     pub allow_dns: bool,
     /// Whether machines may use MAAS's proxy.
     pub allow_proxy: bool,
-    /// Whether MAAS gives out all addresses that are not reserved. If not, only those in reserved ranges.
+    /// Whether MAAS manages IP allocation. If true, MAAS assigns any address outside reserved ranges. If false, it
+    /// assigns only addresses inside them.
     pub managed: bool,
-    /// Architectures that do not boot from here.
+    /// The boot architectures that cannot network-boot on this subnet.
     pub disabled_boot_architectures: Vec<String>,
-    /// Its path on the server.
+    /// The API path of the subnet.
     pub resource_uri: String,
 }
 
 impl Subnet {
-    /// The network; `None` if the text is none.
+    /// Parses `cidr`. Returns `None` if it is not a valid CIDR.
     pub fn network(&self) -> Option<IpNet> {
         self.cidr.parse().ok()
     }
 
-    /// The gateway's address, if there is one.
+    /// Returns the IP address of the gateway, if the subnet has one.
     pub fn gateway(&self) -> Option<IpAddr> {
         self.gateway_ip.as_deref()?.parse().ok()
     }
 }
 
-/// A range of addresses and what it is for.
+/// A range of IP addresses in a subnet, with its purpose.
 #[model]
 pub struct AddressRange {
-    /// The first address.
+    /// The first IP address of the range.
     pub start: String,
-    /// The last address.
+    /// The last IP address of the range.
     pub end: String,
-    /// How many addresses. An IPv6 range may hold more than 64 bits can count; the number is then inexact.
+    /// The number of addresses in the range. Approximate for very large IPv6 ranges.
     pub num_addresses: f64,
-    /// What it is for: `gateway-ip`, `assigned-ip`, `dynamic`, `reserved`, `unused`, …
+    /// The purposes of the range, such as `gateway-ip`, `assigned-ip`, `dynamic`, `reserved` or `unused`.
     pub purpose: Vec<String>,
 }
 
 impl AddressRange {
-    /// First and last address; `None` if they are not both addresses.
+    /// Returns the first and last IP address, or `None` if either cannot be parsed.
     pub fn bounds(&self) -> Option<(IpAddr, IpAddr)> {
         Some((self.start.parse().ok()?, self.end.parse().ok()?))
     }
 }
 
-/// How full a subnet is.
+/// IP address usage statistics for a subnet.
 #[model]
 pub struct SubnetStatistics {
-    /// Free addresses.
+    /// The number of free addresses.
     pub num_available: f64,
-    /// The most free addresses in a row.
+    /// The size of the largest contiguous block of free addresses.
     pub largest_available: f64,
-    /// Addresses in use or reserved.
+    /// The number of addresses that are in use or reserved.
     pub num_unavailable: f64,
-    /// All addresses.
+    /// The total number of addresses.
     pub total_addresses: f64,
-    /// The part in use, 0 to 1.
+    /// The fraction of addresses in use, from 0 to 1.
     pub usage: f64,
-    /// The part in use as text, e.g. `39%`.
+    /// The percentage of addresses in use, as text such as `39%`.
     pub usage_string: String,
-    /// The free part as text.
+    /// The percentage of free addresses, as text.
     pub available_string: String,
-    /// The first address.
+    /// The first IP address of the subnet.
     pub first_address: String,
-    /// The last address.
+    /// The last IP address of the subnet.
     pub last_address: String,
-    /// 4 or 6.
+    /// The IP version: 4 or 6.
     pub ip_version: i64,
-    /// All ranges.
+    /// All used and unused ranges in the subnet.
     pub ranges: Vec<AddressRange>,
-    /// What MAAS would use for its own purposes.
+    /// The gateway address that MAAS suggests for the subnet.
     pub suggested_gateway: Option<String>,
-    /// A suggestion for a dynamic range.
+    /// The dynamic (DHCP) range that MAAS suggests for the subnet.
     pub suggested_dynamic_range: Option<AddressRange>,
 }
 
-/// Who uses an address.
+/// A summary of the node that uses an IP address.
 #[model]
 pub struct AddressUser {
-    /// The node's system id.
+    /// The system ID of the node.
     pub system_id: String,
-    /// What kind of node it is; 0 is a machine.
+    /// The node type. 0 is a machine.
     pub node_type: i64,
-    /// The node's name with domain.
+    /// The fully qualified domain name of the node.
     pub fqdn: String,
-    /// The node's name without domain.
+    /// The hostname of the node, without the domain.
     pub hostname: String,
-    /// Whether it runs within another node.
+    /// Whether the node is a container that runs inside another node.
     pub is_container: bool,
-    /// The interface's name.
+    /// The name of the interface that has the address.
     pub via: String,
 }
 
-/// An address in use.
+/// An IP address that is in use in a subnet.
 #[model]
 pub struct UsedAddress {
-    /// The address.
+    /// The IP address.
     pub ip: String,
-    /// How it came: 4 is reserved by a user, 6 was observed.
+    /// How the address was allocated, such as 4 (reserved by a user) or 6 (discovered).
     pub alloc_type: i64,
-    /// When it came.
+    /// When the IP address was created.
     pub created: Option<Timestamp>,
-    /// When it last changed.
+    /// When the IP address was last modified.
     pub updated: Option<Timestamp>,
-    /// The node that uses it.
+    /// The node that uses the address.
     pub node_summary: Option<AddressUser>,
-    /// The user who reserved it.
+    /// The user who reserved the address.
     pub user: Option<String>,
-    /// The names that lead to it.
+    /// The DNS records that point to the address.
     pub dns_records: Vec<Value>,
-    /// The VM hosts and clusters that use it.
+    /// The BMCs, including VM hosts and clusters, that use the address.
     pub bmcs: Vec<Value>,
 }
 
-/// What to tell of each address.
+/// Selects the details to include for each used IP address.
 #[options]
 pub struct UsedAddressOptions {
-    /// The user who reserved it. Default true.
+    /// Whether to include the user who reserved each address. Default: true.
     pub with_username: Option<bool>,
-    /// Who uses it. Default true.
+    /// Whether to include a summary of what uses each address. Default: true.
     pub with_summary: Option<bool>,
-    /// The node that uses it. Default true.
+    /// Whether to include the node that uses each address. Default: true.
     pub with_node_summary: Option<bool>,
 }
 
-/// Beside its network, what a new subnet has.
+/// Optional settings for a new subnet.
 #[options]
 pub struct CreateSubnet {
-    /// The name. Default: the network.
+    /// The name of the subnet. Default: its CIDR.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the subnet.
     pub description: Option<String>,
-    /// The number of the VLAN. Default: that of `fabric` and `vid`, or the default VLAN.
+    /// The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// The number of the fabric.
+    /// The ID of the fabric.
     #[of(Fabric)]
     pub fabric: Option<i64>,
-    /// The VLAN's tag on the wire.
+    /// The 802.1Q VLAN ID (VID).
     pub vid: Option<u32>,
-    /// The gateway's address.
+    /// The IP address of the gateway.
     pub gateway_ip: Option<String>,
-    /// The DNS servers' addresses.
+    /// The IP addresses of the DNS servers.
     pub dns_servers: Option<CommaList>,
-    /// How addresses get reverse DNS.
+    /// The reverse DNS mode of the subnet.
     pub rdns_mode: Option<RdnsMode>,
-    /// Whether MAAS scans for devices here.
+    /// Whether MAAS actively scans the subnet for hosts.
     pub active_discovery: Option<bool>,
     /// Whether machines may use MAAS for DNS.
     pub allow_dns: Option<bool>,
     /// Whether machines may use MAAS's proxy.
     pub allow_proxy: Option<bool>,
-    /// Whether MAAS gives out all addresses that are not reserved.
+    /// Whether MAAS may assign any address that is outside the reserved ranges.
     pub managed: Option<bool>,
-    /// Architectures that do not boot from here.
+    /// The boot architectures that cannot network-boot on this subnet.
     pub disabled_boot_architectures: Option<CommaList>,
 }
 
-/// What to change of a subnet.
+/// The fields to update on a subnet.
 #[options]
 pub struct UpdateSubnet {
-    /// A new name.
+    /// The new name of the subnet.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the subnet.
     pub description: Patch<String>,
-    /// The number of another VLAN.
+    /// The MAAS ID of the VLAN to move the subnet to.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// The number of another fabric, with `vid`.
+    /// The ID of the fabric to move the subnet to. Use with `vid`.
     #[of(Fabric)]
     pub fabric: Option<i64>,
-    /// The tag of another VLAN on the wire.
+    /// The VID of the VLAN to move the subnet to.
     pub vid: Option<u32>,
-    /// Another network.
+    /// The new CIDR of the subnet.
     pub cidr: Option<String>,
-    /// The gateway's address.
+    /// The IP address of the gateway.
     pub gateway_ip: Patch<String>,
-    /// The DNS servers' addresses.
+    /// The IP addresses of the DNS servers.
     pub dns_servers: Patch<CommaList>,
-    /// How addresses get reverse DNS.
+    /// The reverse DNS mode of the subnet.
     pub rdns_mode: Option<RdnsMode>,
-    /// Whether MAAS scans for devices here.
+    /// Whether MAAS actively scans the subnet for hosts.
     pub active_discovery: Option<bool>,
     /// Whether machines may use MAAS for DNS.
     pub allow_dns: Option<bool>,
     /// Whether machines may use MAAS's proxy.
     pub allow_proxy: Option<bool>,
-    /// Whether MAAS gives out all addresses that are not reserved.
+    /// Whether MAAS may assign any address that is outside the reserved ranges.
     pub managed: Option<bool>,
-    /// Architectures that do not boot from here.
+    /// The boot architectures that cannot network-boot on this subnet.
     pub disabled_boot_architectures: Patch<CommaList>,
 }
 
-/// Subnets. One is named by its number, its network (`10.10.0.0/24`), or `name:…`.
+/// Manages subnets. Identify a subnet by ID, by CIDR such as `10.10.0.0/24`, or as `name:…`.
 #[calls(subnets, noun = "subnet")]
 impl Subnets {
-    /// All subnets.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Lists all subnets.
     #[get("subnets/")]
     pub async fn list(&self) -> Result<List<Subnet>, Error>;
 
-    /// One subnet.
+    /// Gets a subnet.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the subnet does not exist.
     #[get("subnets/{+subnet}/")]
     pub async fn get(&self, #[of(Subnet)] subnet: impl Into<Key>) -> Result<Subnet, Error>;
 
-    /// Creates a subnet for a network, e.g. `10.10.0.0/24`.
+    /// Creates a subnet with a CIDR such as `10.10.0.0/24`.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if there is one for this network,
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) names the refused fields.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if a subnet with this CIDR exists.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if a field is invalid; the error names the field.
     #[post("subnets/", administrator)]
     pub async fn create(&self, cidr: &str, options: &CreateSubnet) -> Result<Subnet, Error>;
 
-    /// Changes a subnet.
+    /// Updates a subnet.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the subnet does not exist.
     #[put("subnets/{+subnet}/", administrator)]
     pub async fn update(
         &self,
@@ -274,10 +272,10 @@ impl Subnets {
         options: &UpdateSubnet,
     ) -> Result<Subnet, Error>;
 
-    /// Deletes a subnet, also one in use: its machines are then without it. Answers whether there was one.
+    /// Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it existed.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if DHCP needs it and `force` is not set.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if DHCP depends on the subnet and `force` is not set.
     #[delete("subnets/{+subnet}/", administrator)]
     pub async fn delete(
         &self,
@@ -285,7 +283,7 @@ impl Subnets {
         force: Option<bool>,
     ) -> Result<bool, Error>;
 
-    /// The addresses in use, with who uses them.
+    /// Lists the IP addresses in use in a subnet, with the node or user that uses each.
     #[get("subnets/{+subnet}/", op = "ip_addresses")]
     pub async fn ip_addresses(
         &self,
@@ -293,30 +291,31 @@ impl Subnets {
         options: &UsedAddressOptions,
     ) -> Result<List<UsedAddress>, Error>;
 
-    /// The ranges that are reserved or in use.
+    /// Lists the IP ranges of a subnet that are reserved or in use.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such subnet.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the subnet does not exist.
     #[get("subnets/{+subnet}/", op = "reserved_ip_ranges")]
     pub async fn reserved_ip_ranges(
         &self,
         #[of(Subnet)] subnet: impl Into<Key>,
     ) -> Result<List<AddressRange>, Error>;
 
-    /// The ranges that are free.
+    /// Lists the free IP ranges of a subnet.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such subnet.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the subnet does not exist.
     #[get("subnets/{+subnet}/", op = "unreserved_ip_ranges")]
     pub async fn unreserved_ip_ranges(
         &self,
         #[of(Subnet)] subnet: impl Into<Key>,
     ) -> Result<List<AddressRange>, Error>;
 
-    /// How full the subnet is, with all its ranges and what MAAS would use for its own purposes.
+    /// Gets the IP usage statistics of a subnet. Includes all ranges, and the gateway and dynamic range that MAAS
+    /// suggests.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such subnet.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the subnet does not exist.
     #[get(
         "subnets/{+subnet}/?include_ranges=true&include_suggestions=true",
         op = "statistics"

@@ -1,4 +1,4 @@
-//! Tags, by which machines are found and allocated.
+//! Tags for finding and allocating machines.
 
 use std::collections::BTreeSet;
 
@@ -10,102 +10,105 @@ use serde_json::json;
 
 use crate::{Controller, Device, Machine, missing_nodes::Missing};
 
-/// A tag, by which machines are found and allocated.
+/// A MAAS tag. Use tags to filter and allocate machines.
 #[model(key = "name")]
 pub struct Tag {
-    /// The unique name.
+    /// The unique name of the tag.
     pub name: String,
-    /// An `XPath` over what `lshw` tells: machines for which it holds have the tag. Empty if they are chosen by hand.
+    /// An `XPath` expression over `lshw` output. MAAS applies the tag automatically to matching machines. Empty for a
+    /// manually assigned tag.
     pub definition: String,
-    /// Free text.
+    /// A comment on the tag.
     pub comment: String,
-    /// Kernel options of machines with this tag.
+    /// The kernel command-line options for machines with this tag.
     pub kernel_opts: String,
-    /// Its path on the server; it changes with the name.
+    /// The API path of the tag. It changes if the tag is renamed.
     pub resource_uri: String,
 }
 
-/// Beside its name, what a new tag has.
+/// Optional settings for a new tag.
 #[options]
 pub struct CreateTag {
-    /// An `XPath` over what `lshw` tells, e.g. `//node[@id="display"]`.
+    /// An `XPath` expression over `lshw` output, such as `//node[@id="display"]`. MAAS applies the tag automatically to
+    /// matching machines.
     pub definition: Option<String>,
-    /// Free text.
+    /// A comment on the tag.
     pub comment: Option<String>,
-    /// Kernel options of machines with this tag.
+    /// The kernel command-line options for machines with this tag.
     pub kernel_opts: Option<String>,
 }
 
-/// What to change of a tag.
+/// The fields to update on a tag.
 #[options]
 pub struct UpdateTag {
-    /// A new name. The tag's address changes with it.
+    /// The new name of the tag. Renaming also changes its API path.
     pub name: Option<String>,
-    /// An `XPath` over what `lshw` tells.
+    /// An `XPath` expression over `lshw` output. MAAS applies the tag automatically to matching machines.
     pub definition: Patch<String>,
-    /// Free text.
+    /// A comment on the tag.
     pub comment: Patch<String>,
-    /// Kernel options of machines with this tag.
+    /// The kernel command-line options for machines with this tag.
     pub kernel_opts: Patch<String>,
 }
 
-/// Whose tag to change.
+/// The nodes to add a tag to or remove it from.
 #[options]
 pub struct UpdateTagNodes {
-    /// The nodes that get it, by system id.
+    /// The system IDs of the nodes to add the tag to.
     #[of(Machine, Device, Controller)]
     pub add: Option<Vec<String>>,
-    /// The nodes that lose it, by system id.
+    /// The system IDs of the nodes to remove the tag from.
     #[of(Machine, Device, Controller)]
     pub remove: Option<Vec<String>>,
-    /// Only if the tag still has this definition.
+    /// Applies the change only if the tag still has this definition.
     pub definition: Option<String>,
-    /// The rack controller that found it out, by system id.
+    /// The system ID of the rack controller that evaluated the tag's definition.
     #[of(Controller)]
     pub rack_controller: Option<String>,
 }
 
-/// How many nodes were changed.
+/// The number of nodes that a tag update changed.
 #[model]
 pub struct TagUpdate {
-    /// How many got the tag.
+    /// The number of nodes that the tag was added to.
     pub added: u64,
-    /// How many lost it.
+    /// The number of nodes that the tag was removed from.
     pub removed: u64,
 }
 
-/// Tags, by which machines are found and allocated.
+/// Manages the tags that are used to filter and allocate machines.
 #[calls(tags, noun = "tag")]
 impl Tags {
-    /// All tags.
+    /// Lists all tags.
     #[get("tags/")]
     pub async fn list(&self) -> Result<List<Tag>, Error>;
 
-    /// The tag of this name.
+    /// Gets a tag by name.
     #[get("tags/{tag}/")]
     pub async fn get(&self, #[of(Tag)] tag: &str) -> Result<Tag, Error>;
 
-    /// Creates a tag. Its name has letters, digits, `_` and `-`.
+    /// Creates a tag. The name can contain letters, digits, `_` and `-`.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the name is taken.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the name is in use.
     #[post("tags/", administrator)]
     pub async fn create(&self, name: &str, options: &CreateTag) -> Result<Tag, Error>;
 
-    /// Changes a tag.
+    /// Updates a tag.
     #[put("tags/{tag}/", administrator)]
     pub async fn update(&self, #[of(Tag)] tag: &str, options: &UpdateTag) -> Result<Tag, Error>;
 
-    /// Deletes a tag; machines lose it. Answers whether there was one.
+    /// Deletes a tag, which removes it from all nodes. Returns whether it existed.
     #[delete("tags/{tag}/", administrator)]
     pub async fn delete(&self, #[of(Tag)] tag: &str) -> Result<bool, Error>;
 
-    /// Gives a tag to machines and takes it from others, in one call however many they are. Machines that are gone lose it without
-    /// an error.
+    /// Updates which nodes have a tag, for any number of nodes in one call. Removing the tag from a node that no longer
+    /// exists is not an error.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such tag, and if a node is not there that should get it: the error
-    /// names it, the others have the tag, and `details` has the `answer`. [`BadRequest`](crate::ErrorKind::BadRequest) if the tag has a definition.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the tag does not exist, or a node in `add` does not exist. In the
+    /// second case, the error names the node, the other nodes are still tagged, and `details` contains the response as
+    /// `answer`. [`BadRequest`](crate::ErrorKind::BadRequest) if the tag has a definition.
     pub async fn update_nodes(
         &self,
         #[of(Tag)] tag: &str,
@@ -147,27 +150,27 @@ impl Tags {
         options: &UpdateTagNodes,
     ) -> Result<TagUpdate, Error>;
 
-    /// Looks again for which machines the definition holds.
+    /// Re-evaluates a tag's definition against all machines.
     #[post("tags/{tag}/", op = "rebuild", administrator, idempotent)]
     pub async fn rebuild(&self, #[of(Tag)] tag: &str) -> Result<(), Error>;
 
-    /// All nodes with this tag, of any kind.
+    /// Lists the nodes of any type that have this tag.
     #[get("tags/{tag}/", op = "nodes")]
     pub async fn nodes(&self, #[of(Tag)] tag: &str) -> Result<List<Machine>, Error>;
 
-    /// The machines with this tag.
+    /// Lists the machines that have this tag.
     #[get("tags/{tag}/", op = "machines")]
     pub async fn machines(&self, #[of(Tag)] tag: &str) -> Result<List<Machine>, Error>;
 
-    /// The devices with this tag.
+    /// Lists the devices that have this tag.
     #[get("tags/{tag}/", op = "devices")]
     pub async fn devices(&self, #[of(Tag)] tag: &str) -> Result<List<Device>, Error>;
 
-    /// The rack controllers with this tag.
+    /// Lists the rack controllers that have this tag.
     #[get("tags/{tag}/", op = "rack_controllers")]
     pub async fn rack_controllers(&self, #[of(Tag)] tag: &str) -> Result<List<Controller>, Error>;
 
-    /// The region controllers with this tag.
+    /// Lists the region controllers that have this tag.
     #[get("tags/{tag}/", op = "region_controllers")]
     pub async fn region_controllers(&self, #[of(Tag)] tag: &str)
     -> Result<List<Controller>, Error>;

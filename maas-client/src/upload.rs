@@ -1,4 +1,4 @@
-//! Uploading images: in parts, hashed on the way, gone on with where an earlier attempt ended.
+//! Resumable, chunked upload of custom images.
 
 use std::{
     fmt::Write as _,
@@ -24,14 +24,15 @@ const PART: usize = 4 * 1024 * 1024;
 /// So many attempts may bring nothing further.
 const IN_VAIN: u32 = 3;
 
-/// Beside name, architecture and content, what an uploaded image has.
+/// Optional settings for uploading a custom image.
 #[options]
 pub struct UploadOptions {
-    /// The title.
+    /// The display title of the image.
     pub title: Option<String>,
-    /// `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or `ddraw`.
+    /// The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz`
+    /// or `ddraw`.
     pub filetype: Option<String>,
-    /// The image whose kernel it uses, e.g. `ubuntu/jammy`.
+    /// The base image that provides the kernel, such as `ubuntu/jammy`.
     pub base_image: Option<String>,
 }
 
@@ -127,12 +128,14 @@ impl Progress {
 
 #[calls(noun = "boot_resource", part = "upload")]
 impl BootResources {
-    /// Uploads an image from a file, e.g. `custom/golden` for `amd64/generic`. An upload that was broken off is gone on with;
-    /// an image that is there already with this content is answered as it is. Needs an administrator.
+    /// Uploads a custom image from a file. Requires admin permissions.
+    ///
+    /// For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
+    /// resumed. If MAAS already has the image with the same content, that image is returned unchanged.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) if the file cannot be read, [`BadRequest`](ErrorKind::BadRequest) if the server
-    /// refuses name, architecture or type.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if the file cannot be read. [`BadRequest`](ErrorKind::BadRequest) if
+    /// MAAS rejects the name, architecture or file type.
     pub async fn upload(
         &self,
         name: &str,
@@ -147,10 +150,10 @@ impl BootResources {
         self.upload_from(name, architecture, file, options).await
     }
 
-    /// Waits until the import of images has ended.
+    /// Waits until the image import has finished.
     ///
     /// # Errors
-    /// [`Timeout`](ErrorKind::Timeout), [`Cancelled`](ErrorKind::Cancelled).
+    /// [`Timeout`](ErrorKind::Timeout) if the wait times out. [`Cancelled`](ErrorKind::Cancelled) if it is cancelled.
     pub async fn wait_imported(&self, options: &WaitOptions) -> Result<(), Error> {
         let poll = || async {
             Ok(if self.is_importing().await? {
@@ -168,11 +171,13 @@ impl BootResources {
 }
 
 impl BootResources {
-    /// Like [`BootResources::upload`], from anything that can be read twice: once for its hash, which the server wants first.
-    /// Put a stream into a temporary file.
+    /// Like [`BootResources::upload`], but reads from any seekable source.
+    ///
+    /// The content is read twice, because MAAS needs the checksum first. Write a stream to a temporary file before you
+    /// upload it.
     ///
     /// # Errors
-    /// As [`BootResources::upload`].
+    /// The same errors as [`BootResources::upload`].
     pub async fn upload_from(
         &self,
         name: &str,

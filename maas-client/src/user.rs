@@ -1,4 +1,4 @@
-//! Users.
+//! MAAS user accounts.
 
 use sdk_transport::{
     Error, ErrorKind, List, Secret,
@@ -8,30 +8,31 @@ use serde_json::{Map, Value};
 
 use crate::Client;
 
-/// A user of the server.
+/// A MAAS user account.
 #[model(key = "username")]
 pub struct User {
-    /// The unique name.
+    /// The unique username.
     pub username: String,
-    /// The mail address.
+    /// The user's email address.
     pub email: String,
     /// Whether the user is an administrator.
     pub is_superuser: bool,
-    /// Whether the server itself knows the user, rather than an identity provider.
+    /// Whether this is a local MAAS account rather than one from an external identity provider.
     pub is_local: bool,
-    /// Its path on the server.
+    /// The API path of the user.
     pub resource_uri: String,
 }
 
 impl User {
-    /// Whether MAAS would refuse this user what takes an administrator. Of users of an identity provider it does not say so: their groups decide, from 3.8 on.
+    /// Returns whether the user is known to lack admin permissions. Returns false for users of an external identity
+    /// provider, whose groups determine their permissions in MAAS 3.8 and newer.
     #[must_use]
     pub fn is_no_administrator(&self) -> bool {
         self.is_local && !self.is_superuser
     }
 }
 
-/// Beside name, mail address and password, what a new user has.
+/// Optional settings for a new user.
 #[options(finish = flag_as_number)]
 pub struct CreateUser {
     /// Whether the user is an administrator.
@@ -46,22 +47,22 @@ fn flag_as_number(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Resu
     Ok(())
 }
 
-/// Users.
+/// Manages MAAS user accounts.
 #[calls(users, noun = "user")]
 impl Users {
-    /// All users.
+    /// Lists all users.
     #[get("users/")]
     pub async fn list(&self) -> Result<List<User>, Error>;
 
-    /// The user of this name.
+    /// Gets a user by username.
     #[get("users/{username}/")]
     pub async fn get(&self, #[of(User)] username: &str) -> Result<User, Error>;
 
     /// Creates a user.
     ///
     /// # Errors
-    /// [`AlreadyExists`](ErrorKind::AlreadyExists) if the name is taken, [`Forbidden`](ErrorKind::Forbidden) to anybody but an
-    /// administrator.
+    /// [`AlreadyExists`](ErrorKind::AlreadyExists) if the username is in use. [`Forbidden`](ErrorKind::Forbidden) if
+    /// you are not an admin.
     pub async fn create(
         &self,
         username: &str,
@@ -86,10 +87,12 @@ impl Users {
         options: &CreateUser,
     ) -> Result<User, Error>;
 
-    /// Deletes a user; one that does not exist is no error to MAAS. What the user has goes to `transfer_resources_to`.
+    /// Deletes a user. Succeeds even if the user does not exist. Set `transfer_resources_to` to transfer the user's
+    /// resources to another user.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the user still has machines or other things, or is yourself.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the user still owns machines or other resources, or if you try
+    /// to delete yourself.
     #[delete("users/{username}/", administrator)]
     pub async fn delete(
         &self,
@@ -100,10 +103,10 @@ impl Users {
 
 #[calls(noun = "user")]
 impl Client {
-    /// The user to whom the API key belongs.
+    /// Gets the user that the API key belongs to.
     ///
     /// # Errors
-    /// [`Unauthorized`](crate::ErrorKind::Unauthorized) if the server does not accept the key.
+    /// [`Unauthorized`](crate::ErrorKind::Unauthorized) if MAAS rejects the API key.
     #[get("users/", op = "whoami")]
     pub async fn whoami(&self) -> Result<User, Error>;
 }

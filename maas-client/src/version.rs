@@ -1,4 +1,4 @@
-//! The server's version.
+//! The MAAS version.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
@@ -12,19 +12,19 @@ use serde_json::{Map, Value};
 
 use crate::Client;
 
-/// What the server says of itself.
+/// The version and capabilities of a MAAS server.
 #[model]
 pub struct Version {
-    /// The version, e.g. `3.7.3`.
+    /// The MAAS version, such as `3.7.3`.
     pub version: String,
-    /// The rest of the version, e.g. a build.
+    /// Additional version information, such as the build.
     pub subversion: String,
-    /// What the server can do, by name.
+    /// The names of the capabilities that this MAAS server supports.
     pub capabilities: Vec<String>,
 }
 
 impl Version {
-    /// Major and minor number, e.g. `(3, 7)`; `None` if the text is no version.
+    /// Returns the major and minor version, such as `(3, 7)`, or `None` if the version cannot be parsed.
     pub fn major_minor(&self) -> Option<(u32, u32)> {
         major_minor(&self.version)
     }
@@ -123,10 +123,11 @@ pub(crate) fn warn_of_last(call: &str, limits: &[Limit], server: (u32, u32)) {
 
 #[calls(noun = "version")]
 impl Client {
-    /// The server's version. It is asked without credentials, so a wrong key does not matter.
+    /// Gets the MAAS version. The request is anonymous, so it works even with an invalid API key.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) or [`Redirected`](crate::ErrorKind::Redirected) if no MAAS answers at this URL.
+    /// [`NotFound`](crate::ErrorKind::NotFound) or [`Redirected`](crate::ErrorKind::Redirected) if the URL does not
+    /// point to a MAAS API.
     #[get("version/", anonymous, called = "get")]
     pub async fn version(&self) -> Result<Version, Error>;
 }

@@ -12,102 +12,103 @@ use crate::{Controller, Fabric, Space};
 /// A VLAN of a fabric.
 #[model(key = "id", tag("fabric", "vid"))]
 pub struct Vlan {
-    /// The number in MAAS; the default VLANs begin at 5001.
+    /// The MAAS database ID of the VLAN, which is not its VID. IDs of default VLANs start at 5001.
     pub id: i64,
-    /// The name.
+    /// The name of the VLAN.
     pub name: String,
-    /// The tag on the wire; 0 is untagged.
+    /// The 802.1Q VLAN ID (VID). 0 means untagged.
     pub vid: i64,
     /// The fabric's name.
     pub fabric: String,
-    /// The fabric's number.
+    /// The ID of the fabric.
     pub fabric_id: i64,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: i64,
-    /// Whether MAAS serves DHCP here.
+    /// Whether MAAS provides DHCP on this VLAN.
     pub dhcp_on: bool,
-    /// The address of a DHCP server that is not MAAS's.
+    /// The IP address of an external DHCP server on this VLAN, if any.
     pub external_dhcp: Option<String>,
-    /// The VLAN to which DHCP is relayed. Older servers send an incomplete object.
+    /// The VLAN that DHCP requests are relayed to. Older MAAS versions return only some of its fields.
     pub relay_vlan: Option<Value>,
-    /// The system id of the first rack controller for DHCP.
+    /// The system ID of the primary rack controller for DHCP.
     pub primary_rack: Option<String>,
-    /// The system id of the second rack controller for DHCP.
+    /// The system ID of the secondary rack controller for DHCP.
     pub secondary_rack: Option<String>,
-    /// The space's name, or `undefined`.
+    /// The name of the space, or `undefined` if the VLAN is in no space.
     pub space: Option<String>,
-    /// Its path on the server.
+    /// The API path of the VLAN.
     pub resource_uri: String,
 }
 
-/// Beside its tag, what a new VLAN has.
+/// Optional settings for a new VLAN.
 #[options]
 pub struct CreateVlan {
-    /// The name. Default: the tag.
+    /// The name of the VLAN. Default: its VID.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the VLAN.
     pub description: Option<String>,
-    /// The largest packet, in bytes: 552 to 65535. Default 1500.
+    /// The MTU, in bytes, from 552 to 65535. Default: 1500.
     pub mtu: Option<u32>,
-    /// The space, by name or number.
+    /// The name or ID of the space.
     #[of(Space)]
     pub space: Option<String>,
 }
 
-/// What to change of a VLAN.
+/// The fields to update on a VLAN.
 #[options]
 pub struct UpdateVlan {
-    /// A new name.
+    /// The new name of the VLAN.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the VLAN.
     pub description: Patch<String>,
-    /// Another tag on the wire.
+    /// The new 802.1Q VLAN ID (VID).
     pub vid: Option<u32>,
-    /// The number of another fabric, to which it moves.
+    /// The ID of the fabric to move the VLAN to.
     #[wire("fabric")]
     #[of(Fabric)]
     pub to_fabric: Option<i64>,
-    /// The largest packet, in bytes: 552 to 65535.
+    /// The MTU, in bytes, from 552 to 65535.
     pub mtu: Option<u32>,
-    /// Whether MAAS serves DHCP here. It needs a dynamic range and a rack controller.
+    /// Whether MAAS provides DHCP on this VLAN. Requires a dynamic IP range and a rack controller.
     pub dhcp_on: Option<bool>,
-    /// The first rack controller for DHCP, by system id.
+    /// The system ID of the primary rack controller for DHCP.
     #[of(Controller)]
     pub primary_rack: Patch<String>,
-    /// The second rack controller for DHCP, by system id.
+    /// The system ID of the secondary rack controller for DHCP.
     #[of(Controller)]
     pub secondary_rack: Patch<String>,
-    /// The number of the VLAN to which DHCP is relayed.
+    /// The MAAS ID of the VLAN to relay DHCP requests to.
     #[of(Vlan)]
     pub relay_vlan: Patch<i64>,
-    /// The space, by name or number.
+    /// The name or ID of the space.
     #[of(Space)]
     pub space: Patch<String>,
 }
 
-/// The VLANs of a fabric, which is named by its number or its name. One is named by its tag on the wire or its name.
+/// Manages the VLANs of a fabric. Identify the fabric by ID or name, and a VLAN by VID or name.
 #[calls(vlans(#[of(Fabric)] fabric: Key), noun = "vlan")]
 impl Vlans {
-    /// All VLANs of the fabric.
+    /// Lists all VLANs of the fabric.
     #[get("fabrics/{fabric}/vlans/")]
     pub async fn list(&self) -> Result<List<Vlan>, Error>;
 
-    /// One VLAN.
+    /// Gets a VLAN.
     #[get("fabrics/{fabric}/vlans/{vlan}/")]
     pub async fn get(&self, #[of(Vlan)] vlan: impl Into<Key>) -> Result<Vlan, Error>;
 
-    /// Creates a VLAN with this tag on the wire: 1 to 4094.
+    /// Creates a VLAN with a VID from 1 to 4094.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the fabric has one with this tag.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the fabric already has a VLAN with this VID.
     #[post("fabrics/{fabric}/vlans/", administrator)]
     pub async fn create(&self, vid: u32, options: &CreateVlan) -> Result<Vlan, Error>;
 
-    /// Changes a VLAN. Needs an administrator.
+    /// Updates a VLAN. Requires admin permissions.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such VLAN, [`BadRequest`](crate::ErrorKind::BadRequest) for what MAAS
-    /// refuses, such as DHCP without a dynamic range.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the VLAN does not exist.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if MAAS rejects the change, such as enabling DHCP without a dynamic
+    /// range.
     pub async fn update(
         &self,
         #[of(Vlan)] vlan: impl Into<Key>,
@@ -139,7 +140,7 @@ impl Vlans {
         options: &UpdateVlan,
     ) -> Result<Vlan, Error>;
 
-    /// Deletes a VLAN. Answers whether there was one.
+    /// Deletes a VLAN. Returns whether it existed.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) for the fabric's default VLAN.

@@ -1,4 +1,4 @@
-//! Clusters of LXD hosts.
+//! VM clusters: clusters of LXD hosts.
 
 use sdk_transport::{
     Error, List,
@@ -7,69 +7,69 @@ use sdk_transport::{
 
 use crate::{Reference, ResourcePool, Zone};
 
-/// Processors, memory and storage of a cluster.
+/// The CPU, memory and storage resources of a VM cluster.
 #[model]
 pub struct VmClusterResources {
-    /// Processor cores.
+    /// The number of CPU cores.
     pub cores: u64,
-    /// Memory, in MiB.
+    /// The amount of memory, in MiB.
     pub memory: u64,
-    /// Storage, in bytes.
+    /// The amount of storage, in bytes.
     pub storage: u64,
 }
 
 /// A cluster of LXD hosts.
 #[model(key = "id")]
 pub struct VmCluster {
-    /// The number.
+    /// The ID of the VM cluster.
     pub id: i64,
-    /// The name.
+    /// The name of the VM cluster.
     pub name: String,
     /// The LXD project.
     pub project: String,
     /// The version of LXD.
     pub version: String,
-    /// How many hosts it has.
+    /// The number of VM hosts in the cluster.
     pub vmhost_count: u64,
-    /// How many virtual machines run on them.
+    /// The number of virtual machines in the cluster.
     pub vm_count: u64,
-    /// All it has.
+    /// The total resources of the VM cluster.
     pub total: VmClusterResources,
-    /// What its machines have.
+    /// The resources that virtual machines are using.
     pub used: VmClusterResources,
-    /// What is left.
+    /// The resources that are still available.
     pub available: VmClusterResources,
-    /// Its hosts.
+    /// The VM hosts in the cluster.
     pub hosts: Vec<Reference>,
-    /// Its path on the server; without a slash at the end.
+    /// The API path of the VM cluster, without a trailing slash.
     pub resource_uri: String,
 }
 
-/// What to change of a cluster.
+/// The fields to update on a VM cluster.
 #[options]
 pub struct UpdateVmCluster {
-    /// A new name.
+    /// The new name of the VM cluster.
     pub name: Option<String>,
-    /// The resource pool of its machines, by name.
+    /// The name of the resource pool for the VM cluster's virtual machines.
     #[of(ResourcePool)]
     pub pool: Option<String>,
-    /// The availability zone, by name.
+    /// The name of the availability zone.
     #[of(Zone)]
     pub zone: Option<String>,
 }
 
-/// Clusters of LXD hosts. MAAS 4 has none any more.
+/// Manages clusters of LXD hosts. Not available in MAAS 4.
 #[calls(vm_clusters, noun = "vm_cluster")]
 impl VmClusters {
-    /// All clusters.
+    /// Lists all VM clusters.
     #[get("vm-clusters/", since = "3.1", until = "3.8")]
     pub async fn list(&self) -> Result<List<VmCluster>, Error>;
 
-    /// One cluster.
+    /// Gets a VM cluster.
     #[get("vm-clusters/{vm_cluster}", since = "3.1", until = "3.8")]
     pub async fn get(&self, #[of(VmCluster)] vm_cluster: i64) -> Result<VmCluster, Error>;
 
-    /// Changes a cluster.
+    /// Updates a VM cluster.
     #[put(
         "vm-clusters/{vm_cluster}",
         administrator,
@@ -82,7 +82,7 @@ impl VmClusters {
         options: &UpdateVmCluster,
     ) -> Result<VmCluster, Error>;
 
-    /// Forgets a cluster; with `decompose` its machines are deleted too. Answers whether there was one.
+    /// Removes a VM cluster from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it existed.
     #[delete(
         "vm-clusters/{vm_cluster}",
         administrator,

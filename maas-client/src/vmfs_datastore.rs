@@ -1,4 +1,4 @@
-//! VMFS datastores: where VMware ESXi keeps its machines.
+//! VMFS datastores for VMware ESXi.
 
 use sdk_transport::{
     Error, List,
@@ -7,72 +7,72 @@ use sdk_transport::{
 
 use crate::{BlockDevice, Filesystem, Machine, Partition, StorageDevice};
 
-/// A VMFS datastore: where VMware ESXi keeps its machines.
+/// A VMFS datastore, where VMware ESXi stores virtual machines.
 #[model(key = "id")]
 pub struct VmfsDatastore {
-    /// The number.
+    /// The ID of the VMFS datastore.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The UUID.
+    /// The UUID of the VMFS datastore.
     pub uuid: Option<String>,
-    /// The name.
+    /// The name of the VMFS datastore.
     pub name: String,
-    /// The devices that it is made of.
+    /// The block devices and partitions that make up the VMFS datastore.
     pub devices: Vec<StorageDevice>,
-    /// The filesystem.
+    /// The filesystem on the VMFS datastore.
     pub filesystem: Option<Filesystem>,
-    /// The size, in bytes.
+    /// The size of the VMFS datastore, in bytes.
     pub size: u64,
-    /// The size, in words.
+    /// The size as human-readable text.
     pub human_size: String,
-    /// Its path on the server.
+    /// The API path of the VMFS datastore.
     pub resource_uri: String,
 }
 
-/// What a new datastore is made of.
+/// The member devices of a new VMFS datastore.
 #[options]
 pub struct CreateVmfsDatastore {
-    /// The UUID. Default: a new one.
+    /// The UUID of the VMFS datastore. Default: a generated UUID.
     pub uuid: Option<String>,
-    /// The numbers of whole devices.
+    /// The IDs of the block devices to include.
     #[of(BlockDevice)]
     pub block_devices: Option<Vec<i64>>,
-    /// The numbers of partitions.
+    /// The IDs of the partitions to include.
     #[of(Partition)]
     pub partitions: Option<Vec<i64>>,
 }
 
-/// What to change of a datastore.
+/// The fields to update on a VMFS datastore.
 #[options]
 pub struct UpdateVmfsDatastore {
-    /// A new name.
+    /// The new name of the VMFS datastore.
     pub name: Option<String>,
-    /// The UUID.
+    /// The UUID of the VMFS datastore.
     pub uuid: Option<String>,
-    /// The numbers of devices to add.
+    /// The IDs of the block devices to add.
     #[of(BlockDevice)]
     pub add_block_devices: Option<Vec<i64>>,
-    /// The numbers of partitions to add.
+    /// The IDs of the partitions to add.
     #[of(Partition)]
     pub add_partitions: Option<Vec<i64>>,
-    /// The numbers of partitions to remove.
+    /// The IDs of the partitions to remove.
     #[of(Partition)]
     pub remove_partitions: Option<Vec<i64>>,
 }
 
-/// The VMFS datastores of a node, which has a VMFS storage layout.
+/// Manages the VMFS datastores of a node. The node must use a VMFS storage layout.
 #[calls(vmfs_datastores(#[of(Machine)] system_id), noun = "vmfs_datastore")]
 impl VmfsDatastores {
-    /// All datastores of the node.
+    /// Lists all datastores of the node.
     #[get("nodes/{system_id}/vmfs-datastores/")]
     pub async fn list(&self) -> Result<List<VmfsDatastore>, Error>;
 
-    /// One datastore.
+    /// Gets a VMFS datastore.
     #[get("nodes/{system_id}/vmfs-datastore/{datastore}/")]
     pub async fn get(&self, #[of(VmfsDatastore)] datastore: i64) -> Result<VmfsDatastore, Error>;
 
-    /// Makes a datastore of devices and partitions.
+    /// Creates a VMFS datastore from block devices and partitions.
     #[post("nodes/{system_id}/vmfs-datastores/", administrator)]
     pub async fn create(
         &self,
@@ -80,7 +80,7 @@ impl VmfsDatastores {
         options: &CreateVmfsDatastore,
     ) -> Result<VmfsDatastore, Error>;
 
-    /// Changes a datastore.
+    /// Updates a VMFS datastore.
     #[put("nodes/{system_id}/vmfs-datastore/{datastore}/", administrator)]
     pub async fn update(
         &self,
@@ -88,7 +88,7 @@ impl VmfsDatastores {
         options: &UpdateVmfsDatastore,
     ) -> Result<VmfsDatastore, Error>;
 
-    /// Deletes a datastore. Answers whether there was one.
+    /// Deletes a VMFS datastore. Returns whether it existed.
     #[delete("nodes/{system_id}/vmfs-datastore/{datastore}/", administrator)]
     pub async fn delete(&self, #[of(VmfsDatastore)] datastore: i64) -> Result<bool, Error>;
 }

@@ -10,95 +10,95 @@ use crate::{BlockDevice, BlockDeviceType, Machine, Partition, StorageDevice};
 /// An LVM volume group.
 #[model(key = "id")]
 pub struct VolumeGroup {
-    /// The number.
+    /// The ID of the volume group.
     pub id: i64,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The UUID.
+    /// The UUID of the volume group.
     pub uuid: Option<String>,
-    /// The name.
+    /// The name of the volume group.
     pub name: String,
-    /// The devices that it is made of.
+    /// The block devices and partitions that make up the volume group.
     pub devices: Vec<StorageDevice>,
-    /// The size, in bytes.
+    /// The size of the volume group, in bytes.
     pub size: u64,
-    /// The size, in words.
+    /// The size as human-readable text.
     pub human_size: String,
-    /// What is not used yet, in bytes.
+    /// The unused space, in bytes.
     pub available_size: u64,
-    /// What is not used yet, in words.
+    /// The unused space, as human-readable text.
     pub human_available_size: String,
-    /// What is used, in bytes.
+    /// The used space, in bytes.
     pub used_size: u64,
-    /// What is used, in words.
+    /// The used space, as human-readable text.
     pub human_used_size: String,
-    /// The logical volumes in it.
+    /// The logical volumes in the volume group.
     pub logical_volumes: Vec<BlockDevice>,
-    /// Whether more fields exist than are shown.
+    /// Whether MAAS returned only some of this object's fields.
     #[wire("__incomplete__")]
     pub incomplete: Option<bool>,
-    /// Its path on the server.
+    /// The API path of the volume group.
     pub resource_uri: Option<String>,
 }
 
-/// What a new volume group is made of.
+/// The member devices of a new volume group.
 #[options]
 pub struct CreateVolumeGroup {
-    /// The UUID. Default: a new one.
+    /// The UUID of the volume group. Default: a generated UUID.
     pub uuid: Option<String>,
-    /// The numbers of whole devices.
+    /// The IDs of the block devices to include.
     #[of(BlockDevice)]
     pub block_devices: Option<Vec<i64>>,
-    /// The numbers of partitions.
+    /// The IDs of the partitions to include.
     #[of(Partition)]
     pub partitions: Option<Vec<i64>>,
 }
 
-/// What to change of a volume group.
+/// The fields to update on a volume group.
 #[options]
 pub struct UpdateVolumeGroup {
-    /// A new name.
+    /// The new name of the volume group.
     pub name: Option<String>,
-    /// The UUID.
+    /// The UUID of the volume group.
     pub uuid: Option<String>,
-    /// The numbers of devices to add.
+    /// The IDs of the block devices to add.
     #[of(BlockDevice)]
     pub add_block_devices: Option<Vec<i64>>,
-    /// The numbers of devices to remove.
+    /// The IDs of the block devices to remove.
     #[of(BlockDevice)]
     pub remove_block_devices: Option<Vec<i64>>,
-    /// The numbers of partitions to add.
+    /// The IDs of the partitions to add.
     #[of(Partition)]
     pub add_partitions: Option<Vec<i64>>,
-    /// The numbers of partitions to remove.
+    /// The IDs of the partitions to remove.
     #[of(Partition)]
     pub remove_partitions: Option<Vec<i64>>,
 }
 
-/// What a new logical volume has.
+/// Optional settings for a new logical volume.
 #[options]
 pub struct CreateLogicalVolume {
-    /// The size, in bytes. Default: all that is left of the group.
+    /// The volume size, in bytes. Default: the remaining space in the volume group.
     pub size: Option<u64>,
-    /// The UUID. Default: a new one.
+    /// The UUID of the logical volume. Default: a generated UUID.
     pub uuid: Option<String>,
 }
 
-/// The LVM volume groups of a node. They can be changed while the machine is Ready or Allocated.
+/// Manages the LVM volume groups of a node. The machine must be Ready or Allocated to change them.
 #[calls(volume_groups(#[of(Machine)] system_id), noun = "volume_group")]
 impl VolumeGroups {
-    /// All volume groups of the node.
+    /// Lists all volume groups of the node.
     #[get("nodes/{system_id}/volume-groups/")]
     pub async fn list(&self) -> Result<List<VolumeGroup>, Error>;
 
-    /// One volume group.
+    /// Gets a volume group.
     #[get("nodes/{system_id}/volume-group/{volume_group}/")]
     pub async fn get(&self, #[of(VolumeGroup)] volume_group: i64) -> Result<VolumeGroup, Error>;
 
-    /// Makes a volume group of devices and partitions.
+    /// Creates a volume group from block devices and partitions.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there are none, or one is in use.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if no device is given or a device is already in use.
     #[post("nodes/{system_id}/volume-groups/", administrator)]
     pub async fn create(
         &self,
@@ -106,7 +106,7 @@ impl VolumeGroups {
         options: &CreateVolumeGroup,
     ) -> Result<VolumeGroup, Error>;
 
-    /// Changes a volume group.
+    /// Updates a volume group.
     #[put("nodes/{system_id}/volume-group/{volume_group}/", administrator)]
     pub async fn update(
         &self,
@@ -114,14 +114,15 @@ impl VolumeGroups {
         options: &UpdateVolumeGroup,
     ) -> Result<VolumeGroup, Error>;
 
-    /// Deletes a volume group with its volumes. Answers whether there was one.
+    /// Deletes a volume group and its logical volumes. Returns whether it existed.
     #[delete("nodes/{system_id}/volume-group/{volume_group}/", administrator)]
     pub async fn delete(&self, #[of(VolumeGroup)] volume_group: i64) -> Result<bool, Error>;
 
-    /// Adds a logical volume. It is a block device, named after the group and itself. Needs an administrator.
+    /// Creates a logical volume in a volume group. Returns a block device whose name combines the group and volume
+    /// names. Requires admin permissions.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is not so much room.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if the volume group does not have enough free space.
     pub async fn create_logical_volume(
         &self,
         #[of(VolumeGroup)] volume_group: i64,
@@ -150,7 +151,7 @@ impl VolumeGroups {
         options: &CreateLogicalVolume,
     ) -> Result<BlockDevice, Error>;
 
-    /// Deletes a logical volume by the number of its block device. One that is not there is no error to MAAS.
+    /// Deletes a logical volume by its block device ID. Succeeds even if the volume does not exist.
     #[post(
         "nodes/{system_id}/volume-group/{volume_group}/",
         op = "delete_logical_volume",

@@ -1,72 +1,69 @@
-//! Availability zones (in MAAS: physical zones).
+//! Availability zones, which MAAS also calls physical zones.
 
 use sdk_transport::{
     Error, List, Patch,
     definition::{calls, model, options},
 };
 
-/// An availability zone: machines that share a point of failure.
+/// An availability zone: a group of machines in the same failure domain.
 #[model(key = "name")]
 pub struct Zone {
-    /// The number.
+    /// The ID of the zone.
     pub id: i64,
-    /// The unique name, by which everything refers to the zone.
+    /// The unique name, which identifies the zone.
     pub name: String,
-    /// Free text.
+    /// A description of the zone.
     pub description: String,
-    /// Its path on the server; it changes with the name.
+    /// The API path of the zone. It changes if the zone is renamed.
     pub resource_uri: String,
 }
 
-/// Beside its name, what a new zone has.
+/// Optional settings for a new zone.
 #[options]
 pub struct CreateZone {
-    /// Free text.
+    /// A description of the zone.
     pub description: Option<String>,
 }
 
-/// What to change of a zone.
+/// The fields to update on a zone.
 #[options]
 pub struct UpdateZone {
-    /// A new name. The zone's address changes with it.
+    /// The new name of the zone. Renaming also changes its API path.
     pub name: Option<String>,
-    /// Free text.
+    /// A description of the zone.
     pub description: Patch<String>,
 }
 
-/// Availability zones.
+/// Manages availability zones.
 #[calls(zones, noun = "zone")]
 impl Zones {
-    /// All zones.
-    ///
-    /// # Errors
-    /// Those of any call.
+    /// Lists all zones.
     #[get("zones/")]
     pub async fn list(&self) -> Result<List<Zone>, Error>;
 
-    /// The zone of this name.
+    /// Gets an availability zone by name.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the zone does not exist.
     #[get("zones/{zone}/")]
     pub async fn get(&self, #[of(Zone)] zone: &str) -> Result<Zone, Error>;
 
     /// Creates a zone.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the name is taken.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the name is in use.
     #[post("zones/", administrator)]
     pub async fn create(&self, name: &str, options: &CreateZone) -> Result<Zone, Error>;
 
-    /// Changes a zone.
+    /// Updates a zone.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none of this name.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the zone does not exist.
     #[put("zones/{zone}/", administrator)]
     pub async fn update(&self, #[of(Zone)] zone: &str, options: &UpdateZone)
     -> Result<Zone, Error>;
 
-    /// Deletes a zone; its machines move to the default zone. A zone that does not exist is no error to MAAS.
+    /// Deletes a zone. Its machines move to the default zone. Succeeds even if the zone does not exist.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) for the default zone.

@@ -1,4 +1,4 @@
-//! Alerts of a project: who is notified when something is wrong.
+//! Project alerts and their notification channels.
 
 use std::collections::BTreeMap;
 
@@ -10,48 +10,48 @@ use serde_json::{Map, Value};
 
 use crate::{Project, Projects, feature::whole_list};
 
-/// The way an alert takes. Mirrors `v1Channel.type`.
+/// The delivery method of an alert channel. Mirrors `v1Channel.type`.
 #[open_enum]
 pub enum AlertChannelType {
-    /// By e-mail.
+    /// Sends an email.
     #[default]
     Email = "email",
-    /// In the console.
+    /// Shows a notification in the Palette console.
     App = "app",
-    /// By an HTTP request.
+    /// Sends an HTTP request (webhook).
     Http = "http",
 }
 
-/// Who is notified of an alert, and how. Mirrors `v1Channel`.
+/// An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`.
 #[options(new = false, finish = active)]
 pub struct AlertChannelOptions {
-    /// The way.
+    /// The delivery method: email, console notification or webhook.
     #[wire("type")]
     pub kind: AlertChannelType,
-    /// Whether it is active. By default it is.
+    /// Whether the channel is active. Default: true.
     #[wire("isActive")]
     pub is_active: Option<bool>,
-    /// Whether all users of the project are notified.
+    /// Whether to notify all users of the project.
     #[wire("alertAllUsers")]
     pub all_users: bool,
-    /// The e-mail addresses.
+    /// The email addresses to notify.
     pub identifiers: Vec<String>,
-    /// The address of the HTTP request.
+    /// The webhook URL.
     #[wire("http/url")]
     pub url: Option<String>,
-    /// The method of the HTTP request, e.g. `POST`.
+    /// The HTTP method of the webhook request, such as `POST`.
     #[wire("http/method")]
     pub method: Option<String>,
-    /// The headers of the HTTP request.
+    /// The HTTP headers of the webhook request.
     #[wire("http/headers")]
     pub headers: BTreeMap<String, String>,
-    /// The body of the HTTP request.
+    /// The body of the webhook request.
     #[wire("http/body")]
     pub body: Option<String>,
 }
 
 impl AlertChannelOptions {
-    /// A channel of this kind.
+    /// Creates a channel with the given delivery method.
     pub fn new(kind: AlertChannelType) -> Self {
         Self::default().kind(kind)
     }
@@ -64,20 +64,20 @@ fn active(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), P
 
 whole_list!(channels);
 
-/// Who is notified of an alert. Mirrors `v1AlertEntity`.
+/// The notification channels of an alert. Mirrors `v1AlertEntity`.
 #[options(finish = channels)]
 pub struct AlertOptions {
-    /// The ways; none removes the alert.
+    /// The notification channels. An empty list removes the alert.
     pub channels: Vec<AlertChannelOptions>,
 }
 
 #[calls(noun = "project", part = "alert")]
 impl Projects {
-    /// Replaces who is notified of an alert. `get` shows the alerts of a project.
+    /// Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
     ///
-    /// The component is what the alert is about, e.g. `ClusterHealth`.
+    /// `component` is the subject of the alert, such as `ClusterHealth`.
     ///
-    /// Mirrors `PUT /v1/projects/{uid}/alerts/{component}`.
+    /// Calls `PUT /v1/projects/{uid}/alerts/{component}`.
     #[put("/v1/projects/{uid}/alerts/{component}", tenant)]
     pub async fn replace_alert(
         &self,

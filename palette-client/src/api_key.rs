@@ -8,85 +8,86 @@ use sdk_transport::{
 
 use crate::{Metadata, UserAccount};
 
-/// An API key, without the key itself. Mirrors `v1ApiKey`.
+/// A Palette API key record. Does not include the secret key. Mirrors `v1ApiKey`.
 #[model(key = "metadata/uid")]
 pub struct ApiKey {
-    /// Name and uid.
+    /// The API key's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the API key.
     pub spec: ApiKeySpec,
-    /// How it is.
+    /// The current status of the API key.
     pub status: ApiKeyStatus,
 }
 
-/// Whose API key it is, and how long it holds. Mirrors `v1ApiKeySpec`.
+/// The owner and expiry of an API key. Mirrors `v1ApiKeySpec`.
 #[model]
 pub struct ApiKeySpec {
-    /// When it ends.
+    /// When the API key expires.
     pub expiry: Option<Timestamp>,
-    /// The key; the server sends a mask in its place.
+    /// The secret key. Palette returns a masked value.
     pub key: Option<Secret>,
-    /// The user.
+    /// The user who owns the API key.
     pub user: Option<ApiKeyUser>,
 }
 
-/// The user of an API key. Mirrors `v1ApiKeyUser`.
+/// The user who owns an API key. Mirrors `v1ApiKeyUser`.
 #[model]
 pub struct ApiKeyUser {
-    /// The first name.
+    /// The user's first name.
     pub first_name: String,
-    /// The last name.
+    /// The user's last name.
     pub last_name: String,
-    /// The uid.
+    /// The UID of the user.
     pub uid: String,
 }
 
-/// Whether an API key is accepted. Mirrors `v1ApiKeyStatus`.
+/// The status of an API key. Mirrors `v1ApiKeyStatus`.
 #[model]
 pub struct ApiKeyStatus {
-    /// Whether it is active.
+    /// Whether the API key is active. Palette rejects inactive keys.
     pub is_active: bool,
 }
 
-/// A new API key. Mirrors `v1ApiKeyEntity`.
+/// Settings for a new API key. Mirrors `v1ApiKeyEntity`.
 #[options]
 pub struct ApiKeyOptions {
-    /// The name.
+    /// The name of the API key.
     #[wire("metadata/name")]
     pub name: String,
-    /// When it ends.
+    /// When the API key expires.
     #[wire("spec/expiry")]
     pub expiry: Timestamp,
-    /// The user. By default the one who asks.
+    /// The UID of the user to create the key for. Default: the current user.
     #[of(UserAccount)]
     #[wire("spec/userUid")]
     pub user_uid: Option<String>,
 }
 
-/// API keys.
+/// Manages Palette API keys.
 #[calls(api_keys, noun = "api_key")]
 impl ApiKeys {
-    /// All of them.
+    /// Lists all API keys.
     ///
-    /// Mirrors `GET /v1/apiKeys`.
+    /// Calls `GET /v1/apiKeys`.
     #[get("/v1/apiKeys", tenant)]
     pub async fn list(&self) -> Result<List<ApiKey>, Error>;
 
-    /// One key.
+    /// Gets an API key.
     ///
-    /// Mirrors `GET /v1/apiKeys/{uid}`.
+    /// Calls `GET /v1/apiKeys/{uid}`.
     #[get("/v1/apiKeys/{uid}", tenant)]
     pub async fn get(&self, #[of(ApiKey)] uid: &str) -> Result<ApiKey, Error>;
 
-    /// Makes a key and returns it. It is shown only now; [`ApiKeys::list`] has its uid.
+    /// Creates an API key and returns the secret key. The secret cannot be retrieved later. Use [`ApiKeys::list`] to
+    /// find the key's UID.
     ///
-    /// Mirrors `POST /v1/apiKeys`.
+    /// Calls `POST /v1/apiKeys`.
     #[post("/v1/apiKeys", tenant, answer = "apiKey")]
     pub async fn create(&self, options: &ApiKeyOptions) -> Result<Secret, Error>;
 
-    /// Has a key accepted or refused from now on.
+    /// Sets whether an API key is active. Palette rejects inactive keys.
     ///
-    /// Mirrors `PUT /v1/apiKeys/{uid}/state`.
+    /// Calls `PUT /v1/apiKeys/{uid}/state`.
     #[put("/v1/apiKeys/{uid}/state", tenant)]
     pub async fn set_active(
         &self,
@@ -94,9 +95,9 @@ impl ApiKeys {
         #[wire("isActive")] active: bool,
     ) -> Result<(), Error>;
 
-    /// Deletes a key.
+    /// Deletes an API key.
     ///
-    /// Mirrors `DELETE /v1/apiKeys/{uid}`.
+    /// Calls `DELETE /v1/apiKeys/{uid}`.
     #[delete("/v1/apiKeys/{uid}", tenant)]
     pub async fn delete(&self, #[of(ApiKey)] uid: &str) -> Result<(), Error>;
 }

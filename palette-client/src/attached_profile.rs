@@ -1,4 +1,4 @@
-//! Profiles on a cluster: which are attached, what an update would change, and their edits.
+//! The profiles attached to a cluster, and their pending updates.
 
 use bytes::Bytes;
 use sdk_transport::{
@@ -12,115 +12,116 @@ use crate::{
     Reference, cluster_options::at_least_one,
 };
 
-/// A profile that is attached to a cluster, with the packs' values there. Mirrors `v1SpectroClusterProfile`.
+/// A cluster profile that is attached to a cluster, with that cluster's pack values. Mirrors `v1SpectroClusterProfile`.
 #[model(key = "metadata/uid", names(ClusterProfile))]
 pub struct AttachedProfile {
-    /// Name and uid.
+    /// The attached profile's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the attached profile.
     pub spec: AttachedProfileSpec,
 }
 
-/// What an attached profile consists of. Mirrors `v1SpectroClusterProfileSpec`.
+/// The specification of an attached profile. Mirrors `v1SpectroClusterProfileSpec`.
 #[model]
 pub struct AttachedProfileSpec {
-    /// The cloud.
+    /// The cloud type, such as `maas`.
     pub cloud_type: String,
-    /// What it is for.
+    /// The profile type, such as `cluster`, `infra` or `add-on`.
     #[wire("type")]
     pub kind: String,
-    /// Counts the changes.
+    /// A revision counter that increases when the profile changes.
     pub version: i32,
-    /// The packs.
+    /// The packs in the profile.
     pub packs: Vec<AttachedPack>,
-    /// What it belongs to.
+    /// The resource that the attached profile belongs to.
     pub related_object: Option<Reference>,
 }
 
 /// A pack of an attached profile. Mirrors `v1ClusterProfilePacksEntity`.
 #[model]
 pub struct AttachedPack {
-    /// Name and uid.
+    /// The attached pack's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// The pack with its values.
+    /// The pack and its values.
     pub spec: crate::Pack,
 }
 
-/// A pack as an update is to leave it. Mirrors `v1PackManifestUpdateEntity`.
+/// The desired state of a pack after an update. Mirrors `v1PackManifestUpdateEntity`.
 #[options]
 pub struct PackUpdateOptions {
-    /// The layer that it fills.
+    /// The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
     pub layer: Option<String>,
-    /// The manifests.
+    /// The Kubernetes manifests attached to the pack.
     pub manifests: Vec<ManifestOptions>,
-    /// The name.
+    /// The name of the pack.
     pub name: String,
-    /// The registry's uid.
+    /// The UID of the registry.
     #[wire("registryUid")]
     pub registry_uid: Option<String>,
-    /// The version's tag, which may move, e.g. `1.30.x`.
+    /// The version tag, such as `1.30.x`. A tag can point to newer versions over time.
     pub tag: Option<String>,
-    /// Where it comes from.
+    /// The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
     #[wire("type")]
     pub kind: Option<PackType>,
-    /// The pack's uid in its registry.
+    /// The pack's UID in its registry.
     #[wire("uid")]
     pub pack_uid: Option<String>,
-    /// The values, in YAML.
+    /// The pack's values, as YAML.
     pub values: Option<String>,
 }
 
-/// The packs of one attached profile as an update is to leave them. Mirrors `v1ClusterProfileNotificationUpdateEntity`.
+/// The desired packs of one attached profile after an update. Mirrors `v1ClusterProfileNotificationUpdateEntity`.
 #[options]
 pub struct ProfileUpdateOptions {
-    /// The packs, from the lowest layer upwards.
+    /// The packs in the profile, ordered from the lowest layer to the highest.
     pub packs: Vec<PackUpdateOptions>,
-    /// The profile's uid.
+    /// The UID of the profile.
     pub uid: String,
 }
 
-/// An update of packs to approve. Mirrors `v1ClusterNotificationUpdateEntity`.
+/// The pack updates to approve on a cluster. Mirrors `v1ClusterNotificationUpdateEntity`.
 #[options]
 pub struct PackUpdatesOptions {
-    /// The profiles.
+    /// The attached profiles to update.
     pub profiles: Vec<ProfileUpdateOptions>,
-    /// When it is carried out. By default at once.
+    /// When to apply the update. Default: immediately.
     #[wire("spcApplySettings/actionType")]
     pub apply: Option<ApplyAction>,
-    /// The notification about it; it is then settled.
+    /// The UID of the update notification to mark as resolved.
     #[wire("?notify")]
     pub notification_uid: Option<String>,
 }
 
-/// Profiles with values of one's own, to download. Mirrors `v1ClusterDefinitionEntity`.
+/// A cluster definition to download: cluster profiles with custom pack values. Mirrors `v1ClusterDefinitionEntity`.
 #[options(finish = at_least_one)]
 pub struct ClusterDefinitionOptions {
-    /// The name.
+    /// The name of the cluster definition.
     #[wire("metadata/name")]
     pub name: String,
-    /// The cloud, e.g. `maas`.
+    /// The cloud type, such as `maas`.
     #[wire("spec/cloudType")]
     pub cloud_type: String,
-    /// The profiles.
+    /// The profiles to include in the definition.
     #[wire("spec/profiles")]
     pub profiles: Vec<DefinedProfileOptions>,
 }
 
-/// A profile with values of one's own. Mirrors `v1ClusterDefinitionProfileEntity`.
+/// A cluster profile with custom pack values. Mirrors `v1ClusterDefinitionProfileEntity`.
 #[options]
 pub struct DefinedProfileOptions {
-    /// The packs whose values differ.
+    /// The packs whose values override the profile's.
     pub packs: Vec<PackOptions>,
-    /// The profile's uid.
+    /// The UID of the profile.
     #[of(ClusterProfile)]
     pub uid: String,
 }
 
 #[calls(noun = "cluster", part = "definition")]
 impl Clusters {
-    /// Profiles with values of one's own as an archive (`tar.gz`), from which a cluster can be made without Palette.
+    /// Downloads a cluster definition as a `tar.gz` archive. You can use the archive to create a cluster without
+    /// Palette.
     ///
-    /// Mirrors `POST /v1/spectroclusters/spc/download`.
+    /// Calls `POST /v1/spectroclusters/spc/download`.
     #[post("/v1/spectroclusters/spc/download", reading)]
     pub async fn download_definition(
         &self,
@@ -129,7 +130,7 @@ impl Clusters {
 }
 
 impl ClusterProfileTemplate {
-    /// The options that approve an update as the template shows it.
+    /// Returns the options that approve this profile update unchanged.
     pub fn to_update(&self) -> ProfileUpdateOptions {
         let packs = self.packs.iter().map(|pack| PackUpdateOptions {
             name: pack.name.clone(),
@@ -147,36 +148,37 @@ impl ClusterProfileTemplate {
 
 #[calls(noun = "cluster", part = "profile")]
 impl ClusterHandle {
-    /// The attached profiles with the packs' values.
+    /// Lists the profiles attached to the cluster, with their pack values.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/profiles`.
+    /// Calls `GET /v1/spectroclusters/{uid}/profiles`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the cluster does not exist.
     #[get("/v1/spectroclusters/{uid}/profiles", answer = "profiles")]
     pub async fn profiles(&self) -> Result<Vec<AttachedProfile>, Error>;
 
-    /// Adds these profiles, or changes their values or versions; other profiles stay.
+    /// Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
+    /// versions. Profiles that you omit are kept.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/profiles`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
     ///
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict) while the cluster is being provisioned.
     #[patch("/v1/spectroclusters/{uid}/profiles")]
     pub async fn update_profiles(&self, options: &ProfilesOptions) -> Result<(), Error>;
 
-    /// Makes these the cluster's only profiles: those that are not listed are detached.
+    /// Replaces all profiles on the cluster. Profiles that are not listed are detached.
     ///
-    /// Mirrors `PUT /v1/spectroclusters/{uid}/profiles`.
+    /// Calls `PUT /v1/spectroclusters/{uid}/profiles`.
     ///
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict) while the cluster is being provisioned.
     #[put("/v1/spectroclusters/{uid}/profiles")]
     pub async fn replace_profiles(&self, options: &ProfilesOptions) -> Result<(), Error>;
 
-    /// Detaches these profiles. One that makes the infrastructure stays.
+    /// Detaches profiles from the cluster. The infrastructure profile cannot be detached.
     ///
-    /// Mirrors `DELETE /v1/spectroclusters/{uid}/profiles`.
+    /// Calls `DELETE /v1/spectroclusters/{uid}/profiles`.
     #[delete("/v1/spectroclusters/{uid}/profiles", body = "")]
     pub async fn remove_profiles(
         &self,
@@ -185,22 +187,21 @@ impl ClusterHandle {
         profile_uids: &[String],
     ) -> Result<(), Error>;
 
-    /// The attached profiles as an update would leave them; nothing if there is no update.
+    /// Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
+    /// list is empty if there are no updates.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/profileUpdates`.
+    /// Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
     #[get("/v1/spectroclusters/{uid}/profileUpdates", answer = "profiles")]
     pub async fn profile_updates(&self) -> Result<Vec<ClusterProfileTemplate>, Error>;
 
-    /// Approves an update of packs, which [`ClusterHandle::profile_updates`] shows.
+    /// Approves pack updates that [`ClusterHandle::profile_updates`] lists.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/packRefs`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
     #[patch("/v1/spectroclusters/{uid}/packRefs")]
     pub async fn update_packs(&self, options: &PackUpdatesOptions) -> Result<(), Error>;
 
-    /// Approves all that [`ClusterHandle::profile_updates`] shows, and returns the number of profiles that change.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Approves all pending profile updates. Returns the number of profiles that change. See
+    /// [`ClusterHandle::profile_updates`].
     pub async fn apply_profile_updates(&self) -> Result<u32, Error> {
         let updates = self.profile_updates().await?;
         if updates.is_empty() {
@@ -221,15 +222,15 @@ impl ClusterHandle {
         Ok(u32::try_from(updates.len()).unwrap_or(u32::MAX))
     }
 
-    /// Whether a change of profiles waits to be carried out.
+    /// Checks whether a profile change is waiting to be applied.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/status/spcApply`.
+    /// Calls `GET /v1/spectroclusters/{uid}/status/spcApply`.
     #[get("/v1/spectroclusters/{uid}/status/spcApply")]
     pub async fn apply_status(&self) -> Result<ApplyStatus, Error>;
 
-    /// Carries out the changes of profiles that were made to be carried out later.
+    /// Applies the profile changes that were deferred.
     ///
-    /// Mirrors `POST /v1/spectroclusters/{uid}/status/spcApply`.
+    /// Calls `POST /v1/spectroclusters/{uid}/status/spcApply`.
     #[post("/v1/spectroclusters/{uid}/status/spcApply")]
     pub async fn apply_changes(&self) -> Result<(), Error>;
 }

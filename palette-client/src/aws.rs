@@ -1,177 +1,179 @@
-//! Credentials of AWS, which some registries and stores for backups need.
+//! AWS credentials for registries, backup locations and audit log sinks.
 
 use sdk_transport::{
     Secret,
     definition::{model, open_enum, options},
 };
 
-/// How an account of AWS is used. Mirrors `v1AwsCloudAccountCredentialType`.
+/// The authentication method for an AWS account. Mirrors `v1AwsCloudAccountCredentialType`.
 #[open_enum]
 pub enum AwsCredentialType {
-    /// With an access key.
+    /// Authenticates with an access key and a secret key.
     Secret = "secret",
-    /// By taking on a role.
+    /// Assumes an IAM role through AWS STS.
     Sts = "sts",
-    /// As the pod that asks.
+    /// Authenticates with the identity of the calling pod.
     PodIdentity = "pod-identity",
 }
 
-/// A partition of AWS. Mirrors `v1AwsCloudAccount.partition`.
+/// An AWS partition. Mirrors `v1AwsCloudAccount.partition`.
 #[open_enum]
 pub enum AwsPartition {
-    /// The usual one.
+    /// The standard commercial AWS partition.
     Aws = "aws",
-    /// For the government of the USA.
+    /// The AWS GovCloud (US) partition.
     UsGov = "aws-us-gov",
-    /// Secret.
+    /// The isolated `aws-iso` partition, for classified workloads.
     Iso = "aws-iso",
-    /// Secret, the other one.
+    /// The isolated `aws-iso-b` partition, for classified workloads.
     IsoB = "aws-iso-b",
 }
 
-/// An account of AWS. Mirrors `v1AwsCloudAccount`.
+/// The credentials of an AWS account. Mirrors `v1AwsCloudAccount`.
 #[model]
 pub struct AwsAccount {
-    /// The access key's id.
+    /// The AWS access key ID.
     pub access_key: String,
-    /// How it is used.
+    /// The authentication method: access key, STS role or pod identity.
     pub credential_type: Option<AwsCredentialType>,
-    /// The partition of AWS.
+    /// The AWS partition.
     pub partition: Option<AwsPartition>,
-    /// The identity of pods, for `pod-identity`.
+    /// The pod identity settings, for the `pod-identity` credential type.
     pub pod_identity: Option<AwsPodIdentity>,
-    /// The policies (ARN) for the nodes.
+    /// The ARNs of the IAM policies for the nodes.
     #[wire("policyARNs")]
     pub policy_arns: Vec<String>,
     /// The secret access key.
     pub secret_key: Option<Secret>,
-    /// Where the credentials are, for a secret cloud.
+    /// The credential settings for an AWS Secret region.
     pub secret_spec: Option<AwsSecretCloud>,
-    /// The session's token.
+    /// The AWS session token.
     pub secret_token: Option<Secret>,
-    /// The role to take on, for `sts`.
+    /// The IAM role to assume, for the `sts` credential type.
     pub sts: Option<AwsRole>,
 }
 
-/// A role to take on. Mirrors `v1AwsStsCredentials`.
+/// An IAM role to assume through AWS STS. Mirrors `v1AwsStsCredentials`.
 #[model]
 pub struct AwsRole {
-    /// The role (ARN).
+    /// The ARN of the IAM role.
     pub arn: String,
-    /// The external id that the role asks for.
+    /// The external ID that the IAM role requires.
     pub external_id: String,
 }
 
-/// The role of pods. Mirrors `v1AwsPodIdentityCredentials`.
+/// The IAM role settings for AWS pod identity. Mirrors `v1AwsPodIdentityCredentials`.
 #[model]
 pub struct AwsPodIdentity {
-    /// The permission boundary (ARN).
+    /// The ARN of the IAM permissions boundary.
     pub permission_boundary_arn: String,
-    /// The role (ARN).
+    /// The ARN of the IAM role.
     pub role_arn: String,
 }
 
-/// Where the credentials of a secret cloud are. Mirrors `v1AwsSecretSpec`.
+/// The credential settings for an AWS Secret region. Mirrors `v1AwsSecretSpec`.
 #[model]
 pub struct AwsSecretCloud {
-    /// The account's name.
+    /// The AWS account name.
     pub account_name: String,
-    /// The agency.
+    /// The agency name used to request credentials from the access portal.
     pub agency: String,
-    /// Whether the access portal's certificate is checked.
+    /// Whether access portal (CAP) validation is enabled. Palette uses this flag to rotate the Secret region's
+    /// credentials.
     pub is_cap_validation_enabled: bool,
-    /// The mission.
+    /// The mission name used to request credentials from the access portal.
     pub mission: String,
-    /// The prefix of names.
+    /// The prefix for resource names.
     pub name_prefix: String,
-    /// The permission boundary.
+    /// The IAM permissions boundary.
     pub permission_boundary: String,
-    /// The policy.
+    /// The IAM policy.
     pub policy: String,
-    /// The role.
+    /// The IAM role.
     pub role: String,
-    /// How the connection is secured.
+    /// The TLS settings for the connection.
     pub tls: Option<AwsSecretTls>,
 }
 
-/// How the connection to a secret cloud is secured. Mirrors `v1AwsSecretTlsConfig`.
+/// The TLS settings for connecting to an AWS Secret region. Mirrors `v1AwsSecretTlsConfig`.
 #[model]
 pub struct AwsSecretTls {
-    /// The certificate authority, in PEM.
+    /// The PEM-encoded CA certificate.
     pub ca: String,
-    /// The client's certificate, in PEM.
+    /// The PEM-encoded client certificate.
     pub cert: String,
-    /// The client's key, in PEM.
+    /// The PEM-encoded client private key.
     pub key: Option<Secret>,
 }
 
-/// An account of AWS. Mirrors `v1AwsCloudAccount`.
+/// The credentials of an AWS account. Mirrors `v1AwsCloudAccount`.
 #[options]
 pub struct AwsCredentials {
-    /// The access key's id.
+    /// The AWS access key ID.
     #[wire("accessKey")]
     pub access_key: Option<String>,
-    /// How it is used. By default with an access key.
+    /// The authentication method. Default: an access key.
     #[wire("credentialType")]
     pub credential_type: Option<AwsCredentialType>,
-    /// The partition of AWS.
+    /// The AWS partition.
     pub partition: Option<AwsPartition>,
-    /// The permission boundary (ARN) of pods, for `pod-identity`.
+    /// The ARN of the IAM permissions boundary, for the `pod-identity` credential type.
     #[wire("podIdentity/permissionBoundaryArn")]
     pub pod_permission_boundary_arn: Option<String>,
-    /// The role (ARN) of pods, for `pod-identity`.
+    /// The ARN of the IAM role, for the `pod-identity` credential type.
     #[wire("podIdentity/roleArn")]
     pub pod_role_arn: Option<String>,
-    /// The policies (ARN) for the nodes.
+    /// The ARNs of the IAM policies for the nodes.
     #[wire("policyARNs")]
     pub policy_arns: Vec<String>,
     /// The secret access key.
     #[wire("secretKey")]
     pub secret_key: Option<Secret>,
-    /// Where the credentials are, for a secret cloud.
+    /// The credential settings for an AWS Secret region.
     #[wire("secretSpec")]
     pub secret_cloud: Option<AwsSecretCloudOptions>,
-    /// The session's token.
+    /// The AWS session token.
     #[wire("secretToken")]
     pub secret_token: Option<Secret>,
-    /// The role (ARN) to take on, for `sts`.
+    /// The ARN of the IAM role to assume, for the `sts` credential type.
     #[wire("sts/arn")]
     pub role_arn: Option<String>,
-    /// The external id that the role asks for.
+    /// The external ID that the IAM role requires.
     #[wire("sts/externalId")]
     pub external_id: Option<String>,
 }
 
-/// Where the credentials of a secret cloud are. Mirrors `v1AwsSecretSpec`.
+/// The credential settings for an AWS Secret region. Mirrors `v1AwsSecretSpec`.
 #[options]
 pub struct AwsSecretCloudOptions {
-    /// The account's name.
+    /// The AWS account name.
     #[wire("accountName")]
     pub account_name: Option<String>,
-    /// The agency.
+    /// The agency name used to request credentials from the access portal.
     pub agency: Option<String>,
-    /// Whether the access portal's certificate is checked.
+    /// Whether access portal (CAP) validation is enabled. Palette uses this flag to rotate the Secret region's
+    /// credentials.
     #[wire("isCapValidationEnabled")]
     pub is_cap_validation_enabled: Option<bool>,
-    /// The mission.
+    /// The mission name used to request credentials from the access portal.
     pub mission: Option<String>,
-    /// The prefix of names.
+    /// The prefix for resource names.
     #[wire("namePrefix")]
     pub name_prefix: Option<String>,
-    /// The permission boundary.
+    /// The IAM permissions boundary.
     #[wire("permissionBoundary")]
     pub permission_boundary: Option<String>,
-    /// The policy.
+    /// The IAM policy.
     pub policy: Option<String>,
-    /// The role.
+    /// The IAM role.
     pub role: Option<String>,
-    /// The certificate authority, in PEM.
+    /// The PEM-encoded CA certificate.
     #[wire("tls/ca")]
     pub ca: Option<String>,
-    /// The client's certificate, in PEM.
+    /// The PEM-encoded client certificate.
     #[wire("tls/cert")]
     pub cert: Option<String>,
-    /// The client's key, in PEM.
+    /// The PEM-encoded client private key.
     #[wire("tls/key")]
     pub key: Option<Secret>,
 }

@@ -1,4 +1,4 @@
-//! Backups of a cluster and what is restored of them.
+//! Cluster backups and restores.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -12,254 +12,251 @@ use crate::{
     feature::{is_none, observe, optional},
 };
 
-/// The backups of a cluster. Mirrors `v1ClusterBackup`.
+/// The backup schedule and backup history of a cluster. Mirrors `v1ClusterBackup`.
 #[model]
 pub struct Backups {
-    /// Name and uid.
+    /// The backup configuration's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// When backups are made by themselves.
+    /// The backup schedule.
     pub spec: BackupsSpec,
-    /// The backups that there are.
+    /// The existing backups.
     pub status: BackupsStatus,
 }
 
-/// When backups are made by themselves. Mirrors `v1ClusterBackupSpec`.
+/// The backup schedule of a cluster. Mirrors `v1ClusterBackupSpec`.
 #[model]
 pub struct BackupsSpec {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// What is made, and when.
+    /// The schedule and content of the backups.
     pub config: Option<BackupConfig>,
 }
 
-/// What a backup holds, and when it is made by itself. Mirrors `v1ClusterBackupConfig`.
+/// The content, location and schedule of backups. Mirrors `v1ClusterBackupConfig`.
 #[model]
 pub struct BackupConfig {
-    /// The location's name.
+    /// The name of the backup location.
     #[wire("backupLocationName")]
     pub location_name: String,
-    /// Where they are stored.
+    /// The UID of the backup location.
     #[wire("backupLocationUid")]
     pub location_uid: String,
     /// The backup's name.
     #[wire("backupName")]
     pub name: String,
-    /// The prefix of the backups' names.
+    /// The prefix for backup names.
     #[wire("backupPrefix")]
     pub prefix: String,
-    /// How long they are kept, in hours.
+    /// The retention period of the backups, in hours.
     #[wire("durationInHours")]
     pub keep_hours: f64,
-    /// Whether disks are included.
+    /// Whether the backup includes persistent volumes.
     pub include_all_disks: bool,
-    /// Which cluster-wide resources are included.
+    /// Which cluster-scoped resources the backup includes.
     pub include_cluster_resource_mode: Option<ClusterResourceMode>,
-    /// Whether cluster-wide resources are included; older than the mode.
+    /// Whether the backup includes cluster-scoped resources. Superseded by `include_cluster_resource_mode`.
     pub include_cluster_resources: bool,
-    /// The location's kind, e.g. `s3` or `minio`.
+    /// The type of the backup location, such as `s3` or `minio`.
     #[wire("locationType")]
     pub location_kind: String,
-    /// The namespaces; all if there are none.
+    /// The namespaces to back up. Empty means all namespaces.
     pub namespaces: Vec<String>,
-    /// When, in cron's syntax.
+    /// The schedule, as a cron expression.
     pub schedule: Option<Schedule>,
 }
 
-/// The backups that there are. Mirrors `v1ClusterBackupStatus`.
+/// The backup history of a cluster. Mirrors `v1ClusterBackupStatus`.
 #[model]
 pub struct BackupsStatus {
-    /// The requests for backups, with what came of them.
+    /// The backup requests and their results.
     #[wire("clusterBackupStatuses")]
     pub requests: Vec<BackupRequest>,
 }
 
-/// A request for backups, and what came of it. Mirrors `v1ClusterBackupStatusMeta`.
+/// A backup request and its results. Mirrors `v1ClusterBackupStatusMeta`.
 #[model(key = "backup_request_uid")]
 pub struct BackupRequest {
-    /// Who asked for it.
+    /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// What they hold.
+    /// What the backups include.
     #[wire("backupConfig")]
     pub content: Option<BackupContent>,
-    /// Where they are stored.
+    /// The location where the backups are stored.
     #[wire("backupLocationConfig")]
     pub location: Option<BackupLocationReference>,
-    /// The uid.
+    /// The UID of the backup request.
     #[wire("backupRequestUid")]
     pub uid: String,
-    /// The backups.
+    /// The backups that the request created.
     #[wire("backupStatusMeta")]
     pub backups: Vec<Backup>,
-    /// What was restored of them.
+    /// The restores that were made from these backups.
     #[wire("restoreStatusMeta")]
     pub restores: Vec<RestoreReference>,
-    /// Where it is; a free word.
+    /// The state of the backup request, as a free-form string from Palette.
     pub state: String,
 }
 
-/// Where a backup is stored. Mirrors `v1BackupLocationConfig`.
+/// A reference to the location where a backup is stored. Mirrors `v1BackupLocationConfig`.
 #[model]
 pub struct BackupLocationReference {
-    /// The name.
+    /// The name of the backup location.
     pub name: String,
-    /// The kind.
+    /// The type of the backup location.
     #[wire("type")]
     pub kind: String,
-    /// The uid.
+    /// The UID of the backup location.
     pub uid: String,
 }
 
-/// What a backup holds. Mirrors `v1BackupStatusConfig`.
+/// The resources that a backup includes. Mirrors `v1BackupStatusConfig`.
 #[model]
 pub struct BackupContent {
-    /// Whether disks are included.
+    /// Whether the backup includes persistent volumes.
     pub include_all_disks: bool,
-    /// Which cluster-wide resources are included.
+    /// Which cluster-scoped resources the backup includes.
     pub include_cluster_resource_mode: Option<ClusterResourceMode>,
-    /// Whether cluster-wide resources are included; older than the mode.
+    /// Whether the backup includes cluster-scoped resources. Superseded by `include_cluster_resource_mode`.
     pub include_cluster_resources: bool,
-    /// The namespaces.
+    /// The namespaces that the backup includes.
     pub namespaces: Vec<String>,
 }
 
-/// A backup. Mirrors `v1BackupStatusMeta`.
+/// One backup of a cluster. Mirrors `v1BackupStatusMeta`.
 #[model(key = "name")]
 pub struct Backup {
-    /// The name.
+    /// The name of the backup.
     #[wire("backupName")]
     pub name: String,
-    /// Where it is.
+    /// The current status of the backup.
     #[wire("backupState")]
     pub status: Option<BackupStatus>,
-    /// The namespaces that it holds.
+    /// The namespaces that the backup includes.
     #[wire("backupedNamespaces")]
     pub namespaces: Vec<String>,
-    /// When it is deleted.
+    /// When the backup expires and is deleted.
     pub expiry_date: Option<Timestamp>,
 }
 
-/// Where a backup is. Mirrors `v1BackupState`.
+/// The status of a backup. Mirrors `v1BackupState`.
 #[model]
 pub struct BackupStatus {
-    /// When it was made.
+    /// When the backup was taken.
     #[wire("backupTime")]
     pub time: Option<Timestamp>,
-    /// Where its deletion is; a free word.
+    /// The state of the backup's deletion, as a free-form string from Palette.
     pub delete_state: String,
-    /// A sentence.
+    /// A human-readable message with details.
     #[wire("msg")]
     pub message: String,
-    /// Where it is; a free word.
+    /// The state of the backup, as a free-form string from Palette.
     pub state: String,
 }
 
-/// Something that was restored of a backup. Mirrors `v1BackupRestoreStatusMeta`.
+/// A reference to a restore that was made from a backup. Mirrors `v1BackupRestoreStatusMeta`.
 #[model]
 pub struct RestoreReference {
     /// The backup's name.
     pub backup_name: String,
-    /// The cluster that it was restored to.
+    /// The cluster that the backup was restored to.
     #[wire("destinationClusterRef")]
     pub cluster: Option<Reference>,
-    /// Where it is; a free word.
+    /// The state of the restore, as a free-form string from Palette.
     #[wire("restoreState")]
     pub state: String,
 }
 
-/// What was restored to a cluster. Mirrors `v1ClusterRestore`.
+/// The restore history of a cluster. Mirrors `v1ClusterRestore`.
 #[model]
 pub struct Restores {
-    /// Name and uid.
+    /// The restore history's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// The cluster.
+    /// Identifies the cluster that the backups were restored to.
     pub spec: RestoresSpec,
-    /// What was restored.
+    /// The restores and their results.
     pub status: RestoresStatus,
 }
 
-/// The cluster that something was restored to. Mirrors `v1ClusterRestoreSpec`.
+/// Identifies the cluster that backups were restored to. Mirrors `v1ClusterRestoreSpec`.
 #[model]
 pub struct RestoresSpec {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
 }
 
-/// What was restored to a cluster. Mirrors `v1ClusterRestoreStatus`.
+/// The list of restores to a cluster. Mirrors `v1ClusterRestoreStatus`.
 #[model]
 pub struct RestoresStatus {
-    /// What was restored.
+    /// The restores and their results.
     #[wire("clusterRestoreStatuses")]
     pub restores: Vec<Restore>,
 }
 
-/// Something that was restored to a cluster. Mirrors `v1ClusterRestoreStatusMeta`.
+/// One restore of a backup to a cluster. Mirrors `v1ClusterRestoreStatusMeta`.
 #[model]
 pub struct Restore {
-    /// Who asked for it.
+    /// The user or system component that made the request.
     pub actor: Option<Actor>,
     /// The backup's name.
     pub backup_name: String,
-    /// The uid of the request that made the backup.
+    /// The UID of the request that created the backup.
     pub backup_request_uid: String,
-    /// The uid of the request.
+    /// The UID of the restore request.
     #[wire("restoreRequestUid")]
     pub uid: String,
-    /// How it ended.
+    /// The result of the restore.
     #[wire("restoreStatusMeta")]
     pub result: Option<RestoreResult>,
-    /// The cluster that the backup was made of.
+    /// The cluster that the backup was taken from.
     #[wire("sourceClusterRef")]
     pub source: Option<Reference>,
-    /// Where it is; a free word.
+    /// The state of the restore, as a free-form string from Palette.
     pub state: String,
 }
 
-/// How a restore ended. Mirrors `v1RestoreStatusMeta`.
+/// The result of a restore. Mirrors `v1RestoreStatusMeta`.
 #[model]
 pub struct RestoreResult {
-    /// Whether it succeeded.
+    /// Whether the restore succeeded.
     pub is_succeeded: bool,
-    /// A sentence.
+    /// A human-readable message with details.
     #[wire("msg")]
     pub message: String,
-    /// When.
+    /// When the restore ran.
     #[wire("restoreTime")]
     pub time: Option<Timestamp>,
 }
 
-/// What to restore, and to which cluster. Mirrors `v1ClusterRestoreConfig`.
+/// The backup to restore and the destination cluster. Mirrors `v1ClusterRestoreConfig`.
 #[options]
 pub struct RestoreOptions {
     /// The backup's name.
     #[wire("backupName")]
     pub backup_name: String,
-    /// The uid of the request that made the backup.
+    /// The UID of the request that created the backup.
     #[wire("backupRequestUid")]
     pub backup_request_uid: String,
-    /// The cluster to restore to.
+    /// The UID of the cluster to restore to.
     #[of(Cluster)]
     #[wire("destinationClusterUid")]
     pub cluster_uid: String,
-    /// Which cluster-wide resources are restored.
+    /// Which cluster-scoped resources to restore.
     #[wire("includeClusterResourceMode")]
     pub cluster_resources: Option<ClusterResourceMode>,
-    /// The namespaces to restore; all if there are none.
+    /// The namespaces to restore. Empty means all namespaces.
     #[wire("includeNamespaces")]
     pub namespaces: Vec<String>,
-    /// Whether services keep their node ports.
+    /// Whether restored services keep their original node ports.
     #[wire("preserveNodePorts")]
     pub preserve_node_ports: Option<bool>,
-    /// Whether disks are restored.
+    /// Whether to restore persistent volumes.
     #[wire("restorePVs")]
     pub restore_pvs: Option<bool>,
 }
 
 #[calls(noun = "backup")]
 impl ClusterHandle {
-    /// The cluster's backups, and when they are made by themselves; nothing if there never was one.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Gets the cluster's backup schedule and backups. Returns `None` if the cluster has never had a backup.
     pub async fn backups(&self) -> Result<Option<Backups>, Error> {
         optional(self.backups_of(None).await)
     }
@@ -270,10 +267,7 @@ impl ClusterHandle {
         #[wire("backupRequestUid")] request: Option<&str>,
     ) -> Result<Backups, Error>;
 
-    /// Says when backups are made by themselves, and what they hold.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Sets the schedule and content of the cluster's backups.
     pub async fn set_backup_policy(&self, policy: &BackupPolicy) -> Result<(), Error> {
         match self.update_backup_policy(policy).await {
             Err(error) if is_none(&error) => self.create_backup_policy(policy).await.map(drop),
@@ -291,15 +285,15 @@ impl ClusterHandle {
     #[put("/v1/spectroclusters/{uid}/features/backup", called = "update_policy")]
     async fn update_backup_policy(&self, policy: &BackupPolicy) -> Result<(), Error>;
 
-    /// Makes no more backups by itself. Those that there are stay.
+    /// Removes the cluster's backup schedule. Existing backups are kept.
     ///
-    /// Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup`.
+    /// Calls `DELETE /v1/spectroclusters/{uid}/features/backup`.
     #[delete("/v1/spectroclusters/{uid}/features/backup", called = "remove_policy")]
     pub async fn remove_backup_policy(&self) -> Result<(), Error>;
 
-    /// Makes a backup now and returns the request's uid for [`ClusterHandle::wait_backup`].
+    /// Starts an on-demand backup. Returns the request UID to pass to [`ClusterHandle::wait_backup`].
     ///
-    /// Mirrors `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
+    /// Calls `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
     #[post(
         "/v1/spectroclusters/{uid}/features/backup/onDemand",
         called = "create",
@@ -307,11 +301,12 @@ impl ClusterHandle {
     )]
     pub async fn back_up(&self, options: &BackupPolicy) -> Result<String, Error>;
 
-    /// Waits until a backup that was asked for is made.
+    /// Waits until a requested backup has finished.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_backup(
         &self,
         request_uid: &str,
@@ -341,9 +336,9 @@ impl ClusterHandle {
             .await
     }
 
-    /// Deletes a backup.
+    /// Deletes a backup of the cluster.
     ///
-    /// Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
+    /// Calls `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
     #[delete(
         "/v1/spectroclusters/{uid}/features/backup/{backup}/request/{request_uid}",
         called = "delete"
@@ -354,10 +349,7 @@ impl ClusterHandle {
         request_uid: &str,
     ) -> Result<(), Error>;
 
-    /// What was restored to this cluster; nothing if nothing ever was.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Gets the restore history of the cluster. Returns `None` if nothing has been restored to it.
     pub async fn restores(&self) -> Result<Option<Restores>, Error> {
         optional(self.restores_of(None).await)
     }
@@ -368,10 +360,10 @@ impl ClusterHandle {
         #[wire("restoreRequestUid")] request: Option<&str>,
     ) -> Result<Restores, Error>;
 
-    /// Restores a backup of this cluster, here or elsewhere, and returns the request's uid for
-    /// [`ClusterHandle::wait_restore`] of the cluster that it is restored to.
+    /// Restores a backup of this cluster to the same or another cluster. Returns the request UID to pass to
+    /// [`ClusterHandle::wait_restore`] on the destination cluster.
     ///
-    /// Mirrors `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
+    /// Calls `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
     #[post(
         "/v1/spectroclusters/{uid}/features/restore/onDemand",
         called = "restore",
@@ -379,11 +371,12 @@ impl ClusterHandle {
     )]
     pub async fn restore(&self, options: &RestoreOptions) -> Result<String, Error>;
 
-    /// Waits until a backup is restored to this cluster.
+    /// Waits until a restore to this cluster has finished.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_restore(
         &self,
         request_uid: &str,

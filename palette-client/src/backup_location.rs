@@ -1,4 +1,4 @@
-//! Stores that keep backups.
+//! Backup locations: the object stores that hold backups.
 
 use sdk_transport::{
     Error, List,
@@ -7,181 +7,181 @@ use sdk_transport::{
 
 use crate::{AwsAccount, AwsCredentials, Metadata, Reference};
 
-/// What keeps backups. Mirrors `v1LocationType`.
+/// The storage provider of a backup location. Mirrors `v1LocationType`.
 #[open_enum]
 pub enum StorageKind {
-    /// AWS S3, or what speaks like it.
+    /// AWS S3 or an S3-compatible store.
     S3 = "s3",
     /// Google Cloud Storage.
     Gcp = "gcp",
-    /// MinIO.
+    /// A MinIO object store.
     Minio = "minio",
 }
 
-/// A store for backups in a list. Mirrors `v1UserAssetsLocation`.
+/// A summary of a backup location, as returned by list calls. Mirrors `v1UserAssetsLocation`.
 #[model(key = "metadata/uid")]
 pub struct BackupLocation {
-    /// Name and uid.
+    /// The backup location's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it is.
+    /// The specification of the backup location.
     pub spec: BackupLocationSpec,
 }
 
-/// What a listed store for backups is. Mirrors `v1UserAssetsLocationSpec`.
+/// The provider and default flag of a backup location. Mirrors `v1UserAssetsLocationSpec`.
 #[model]
 pub struct BackupLocationSpec {
-    /// Whether it is the default.
+    /// Whether this is the default backup location.
     pub is_default: bool,
-    /// Disks, per hour.
+    /// The storage provider: S3, Google Cloud Storage or MinIO.
     pub storage: Option<StorageKind>,
-    /// The kind, as a free word.
+    /// The type of the backup location, as a free-form string.
     #[wire("type")]
     pub kind: String,
 }
 
-/// A bucket for backups. Mirrors `v1UserAssetsLocationS3`.
+/// A backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3`.
 #[model]
 pub struct BucketLocation {
-    /// Name and uid.
+    /// The backup location's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// Where it is.
+    /// The bucket settings of the backup location.
     pub spec: BucketLocationSpec,
 }
 
-/// Where a bucket for backups is. Mirrors `v1UserAssetsLocationS3Spec`.
+/// The settings of a backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3Spec`.
 #[model]
 pub struct BucketLocationSpec {
-    /// The bucket.
+    /// The bucket and its connection settings.
     #[wire("config")]
     pub bucket: Option<Bucket>,
-    /// Whether it is the default.
+    /// Whether this is the default backup location.
     pub is_default: bool,
-    /// The kind, as a free word.
+    /// The type of the backup location, as a free-form string.
     #[wire("type")]
     pub kind: String,
 }
 
-/// A bucket of AWS S3, or of what speaks like it. Mirrors `v1S3StorageConfig`.
+/// An AWS S3 or S3-compatible bucket. Mirrors `v1S3StorageConfig`.
 #[model]
 pub struct Bucket {
-    /// The name.
+    /// The name of the bucket.
     #[wire("bucketName")]
     pub name: String,
-    /// The certificate authority of the store, in PEM.
+    /// The PEM-encoded CA certificate of the object store.
     pub ca_cert: String,
-    /// The credentials.
+    /// The AWS credentials.
     pub credentials: Option<AwsAccount>,
-    /// The region.
+    /// The AWS region.
     pub region: String,
-    /// Whether the bucket stands in the path.
+    /// Whether to use path-style S3 URLs, which put the bucket name in the path.
     pub s3_force_path_style: bool,
-    /// The address of a store that is not AWS.
+    /// The endpoint URL of an S3-compatible store. Not needed for AWS.
     pub s3_url: String,
-    /// Whether disks are copied file by file.
+    /// Whether to back up volumes file by file with restic.
     pub use_restic: bool,
 }
 
-/// A bucket for backups as it is to be. Mirrors `v1UserAssetsLocationS3`.
+/// The desired configuration of a backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3`.
 #[options]
 pub struct BucketLocationOptions {
-    /// The name.
+    /// The name of the backup location.
     #[wire("metadata/name")]
     pub name: String,
     /// The bucket's name.
     #[wire("spec/config/bucketName")]
     pub bucket: String,
-    /// The certificate authority of the store, in PEM.
+    /// The PEM-encoded CA certificate of the object store.
     #[wire("spec/config/caCert")]
     pub ca_cert: Option<String>,
-    /// The credentials.
+    /// The AWS credentials.
     #[wire("spec/config/credentials")]
     pub credentials: AwsCredentials,
-    /// The region.
+    /// The AWS region.
     #[wire("spec/config/region")]
     pub region: String,
-    /// Whether the bucket stands in the path.
+    /// Whether to use path-style S3 URLs, which put the bucket name in the path.
     #[wire("spec/config/s3ForcePathStyle")]
     pub s3_force_path_style: Option<bool>,
-    /// The address of a store that is not AWS.
+    /// The endpoint URL of an S3-compatible store. Not needed for AWS.
     #[wire("spec/config/s3Url")]
     pub s3_url: Option<String>,
-    /// Whether disks are copied file by file.
+    /// Whether to back up volumes file by file with restic.
     #[wire("spec/config/useRestic")]
     pub use_restic: Option<bool>,
-    /// Whether it is the default.
+    /// Whether this is the default backup location.
     #[wire("spec/isDefault")]
     pub is_default: Option<bool>,
-    /// The kind, as a free word.
+    /// The type of the backup location, as a free-form string.
     #[wire("spec/type")]
     pub kind: Option<String>,
 }
 
-/// A bucket of AWS S3 that is to be checked. Mirrors `v1AwsS3BucketCredentials`.
+/// An AWS S3 bucket and the credentials to validate against it. Mirrors `v1AwsS3BucketCredentials`.
 #[options]
 pub struct BucketCheckOptions {
     /// The bucket's name.
     pub bucket: String,
-    /// The credentials.
+    /// The AWS credentials.
     pub credentials: AwsCredentials,
     /// The folder in the bucket.
     pub folder: Option<String>,
-    /// The region.
+    /// The AWS region.
     pub region: String,
 }
 
-/// Which stores to list, and in which order.
+/// Filter and sort options for listing backup locations.
 #[options(filter)]
 pub struct BackupLocationFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
 }
 
-/// Stores that keep backups.
+/// Manages backup locations, the object stores that hold backups.
 #[calls(backup_locations, noun = "backup_location")]
 impl BackupLocations {
-    /// All of them.
+    /// Lists all backup locations.
     ///
-    /// Mirrors `GET /v1/users/assets/locations`.
+    /// Calls `GET /v1/users/assets/locations`.
     #[get("/v1/users/assets/locations")]
     pub async fn list(&self, filter: &BackupLocationFilter) -> Result<List<BackupLocation>, Error>;
 
-    /// A bucket of AWS S3.
+    /// Gets an AWS S3 backup location.
     ///
-    /// Mirrors `GET /v1/users/assets/locations/s3/{uid}`.
+    /// Calls `GET /v1/users/assets/locations/s3/{uid}`.
     #[get("/v1/users/assets/locations/s3/{uid}")]
     pub async fn s3(&self, #[of(BackupLocation)] uid: &str) -> Result<BucketLocation, Error>;
 
-    /// A bucket of MinIO.
+    /// Gets a MinIO backup location.
     ///
-    /// Mirrors `GET /v1/users/assets/locations/minio/{uid}`.
+    /// Calls `GET /v1/users/assets/locations/minio/{uid}`.
     #[get("/v1/users/assets/locations/minio/{uid}")]
     pub async fn minio(&self, #[of(BackupLocation)] uid: &str) -> Result<BucketLocation, Error>;
 
-    /// Adds a bucket of AWS S3 and returns its uid.
+    /// Creates an AWS S3 backup location and returns its UID.
     ///
-    /// Mirrors `POST /v1/users/assets/locations/s3`.
+    /// Calls `POST /v1/users/assets/locations/s3`.
     #[post("/v1/users/assets/locations/s3", answer = "uid")]
     pub async fn create_s3(&self, options: &BucketLocationOptions) -> Result<String, Error>;
 
-    /// Checks whether Palette can write to a bucket of AWS S3.
+    /// Checks whether Palette can write to an AWS S3 bucket.
     ///
-    /// Mirrors `POST /v1/clouds/aws/s3/validate`.
+    /// Calls `POST /v1/clouds/aws/s3/validate`.
     #[post("/v1/clouds/aws/s3/validate", reading)]
     pub async fn validate_s3(&self, options: &BucketCheckOptions) -> Result<(), Error>;
 
-    /// Adds a bucket of MinIO and returns its uid.
+    /// Creates a MinIO backup location and returns its UID.
     ///
-    /// Mirrors `POST /v1/users/assets/locations/minio`.
+    /// Calls `POST /v1/users/assets/locations/minio`.
     #[post("/v1/users/assets/locations/minio", answer = "uid")]
     pub async fn create_minio(&self, options: &BucketLocationOptions) -> Result<String, Error>;
 
-    /// Replaces a bucket of AWS S3.
+    /// Replaces the settings of an AWS S3 backup location.
     ///
-    /// Mirrors `PUT /v1/users/assets/locations/s3/{uid}`.
+    /// Calls `PUT /v1/users/assets/locations/s3/{uid}`.
     #[put("/v1/users/assets/locations/s3/{uid}")]
     pub async fn update_s3(
         &self,
@@ -189,9 +189,9 @@ impl BackupLocations {
         options: &BucketLocationOptions,
     ) -> Result<(), Error>;
 
-    /// Replaces a bucket of MinIO.
+    /// Replaces the settings of a MinIO backup location.
     ///
-    /// Mirrors `PUT /v1/users/assets/locations/minio/{uid}`.
+    /// Calls `PUT /v1/users/assets/locations/minio/{uid}`.
     #[put("/v1/users/assets/locations/minio/{uid}")]
     pub async fn update_minio(
         &self,
@@ -199,9 +199,9 @@ impl BackupLocations {
         options: &BucketLocationOptions,
     ) -> Result<(), Error>;
 
-    /// Makes a store the default.
+    /// Sets the default backup location.
     ///
-    /// Mirrors `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
+    /// Calls `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
     #[patch("/v1/users/assets/locations/{kind}/{uid}/default")]
     pub async fn set_default(
         &self,
@@ -209,15 +209,15 @@ impl BackupLocations {
         #[of(BackupLocation)] uid: &str,
     ) -> Result<(), Error>;
 
-    /// Removes a store of any kind. The backups in it stay.
+    /// Deletes a backup location of any type. The backups stored in it are kept.
     ///
-    /// Mirrors `DELETE /v1/users/assets/locations/{uid}`.
+    /// Calls `DELETE /v1/users/assets/locations/{uid}`.
     #[delete("/v1/users/assets/locations/{uid}")]
     pub async fn delete(&self, #[of(BackupLocation)] uid: &str) -> Result<(), Error>;
 
-    /// The clusters whose backups a store keeps.
+    /// Lists the clusters that use a backup location.
     ///
-    /// Mirrors `GET /v1/spectroclusters/features/backup/locations/{uid}`.
+    /// Calls `GET /v1/spectroclusters/features/backup/locations/{uid}`.
     #[get(
         "/v1/spectroclusters/features/backup/locations/{uid}",
         answer = "clusters"

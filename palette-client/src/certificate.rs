@@ -1,4 +1,4 @@
-//! Certificates of a cluster's control plane.
+//! Control plane certificates of a cluster.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -11,38 +11,38 @@ use crate::ClusterHandle;
 /// The certificates of one control-plane node. Mirrors `v1MachineCertificate`.
 #[model]
 pub struct NodeCertificates {
-    /// The authorities and their certificates.
+    /// The certificate authorities (CAs) on the node, with the certificates that each has signed.
     #[wire("certificateAuthorities")]
     pub authorities: Vec<CertificateAuthority>,
-    /// The node.
+    /// The name of the node.
     pub name: String,
 }
 
-/// A certificate authority and what it has signed. Mirrors `v1CertificateAuthority`.
+/// A certificate authority (CA) and the certificates that it has signed. Mirrors `v1CertificateAuthority`.
 #[model]
 pub struct CertificateAuthority {
-    /// The certificates.
+    /// The certificates that this CA has signed.
     pub certificates: Vec<Certificate>,
-    /// When it ends.
+    /// When the certificate authority expires.
     pub expiry: Option<Timestamp>,
-    /// The name.
+    /// The name of the certificate authority.
     pub name: String,
 }
 
-/// A certificate. Mirrors `v1Certificate`.
+/// A control plane certificate and its expiry date. Mirrors `v1Certificate`.
 #[model]
 pub struct Certificate {
-    /// When it ends.
+    /// When the certificate expires.
     pub expiry: Option<Timestamp>,
-    /// The name.
+    /// The name of the certificate.
     pub name: String,
 }
 
 #[calls(noun = "certificate")]
 impl ClusterHandle {
-    /// The certificates of the control plane, by node.
+    /// Lists the control plane certificates of each node.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/k8certificates`.
+    /// Calls `GET /v1/spectroclusters/{uid}/k8certificates`.
     #[get(
         "/v1/spectroclusters/{uid}/k8certificates",
         called = "list",
@@ -50,9 +50,9 @@ impl ClusterHandle {
     )]
     pub async fn certificates(&self) -> Result<Vec<NodeCertificates>, Error>;
 
-    /// Renews the certificates of the control plane, node after node.
+    /// Renews the control plane certificates, one node at a time.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
     #[patch("/v1/spectroclusters/{uid}/k8certificates/renew", called = "renew")]
     pub async fn renew_certificates(&self) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! The client, its builder and the scope of its calls.
+//! The Palette client, its builder and its project scope.
 
 use std::{fmt, sync::Arc, time::Duration};
 
@@ -33,10 +33,28 @@ pub(crate) const KEY_HEADER: HeaderName = HeaderName::from_static("apikey");
 /// The API's largest page, which is also its default.
 const PAGE_SIZE: &str = "50";
 
-/// A client of Palette's API. Cheap to clone; clones share connections, limits and rate budgets.
+/// An async client for the Palette API.
 ///
-/// Its scope is a value: [`Client::project`] and [`Client::tenant`] give handles for a project or for the tenant, and
-/// nothing changes the scope of a handle that exists.
+/// Create a client with [`Client::from_env`] or [`Client::builder`]. Each Palette resource has an accessor, such as
+/// [`Client::clusters`], and [`Client::cluster`] returns a handle for one cluster.
+///
+/// A client is scoped to either one project or the tenant, and its scope never changes. [`Client::project`] and
+/// [`Client::tenant`] return a new client with a different scope.
+///
+/// Cloning a client is cheap. Clones share connections, request limits and rate limits.
+///
+/// ```no_run
+/// # mod palette_maas { pub use palette_client as palette; }
+/// # async fn example() -> Result<(), palette_client::Error> {
+/// use palette_maas::palette::{Client, ClusterFilter};
+///
+/// let palette = Client::from_env()?.project("Default"); // Reads PALETTE_URL and PALETTE_API_KEY.
+/// for cluster in palette.clusters().list(&ClusterFilter::new()).collect_all().await? {
+///     println!("{}: {:?}", cluster.metadata.name, cluster.status.state);
+/// }
+/// # Ok(())
+/// # }
+/// ```
 #[derive(Clone)]
 pub struct Client {
     http: HttpClient,
@@ -72,7 +90,7 @@ impl ProjectScope {
 }
 
 impl Client {
-    /// Begins a client for the server at `url`, e.g. `https://api.spectrocloud.com`.
+    /// Returns a builder for a client that connects to `url`, such as `https://api.spectrocloud.com`.
     pub fn builder(url: impl Into<String>) -> ClientBuilder {
         ClientBuilder {
             url: url.into(),
@@ -83,18 +101,18 @@ impl Client {
         }
     }
 
-    /// A client from the environment; see [`ClientBuilder::from_env`].
+    /// Creates a client from environment variables. See [`ClientBuilder::from_env`].
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) names what is missing or malformed.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if a variable is missing or malformed. The error names the variable.
     pub fn from_env() -> Result<Self, Error> {
         ClientBuilder::from_env()?.build()
     }
 
-    /// A handle whose calls apply to this project: its uid (24 hexadecimal digits) or its name.
+    /// Returns a client that is scoped to a project, given by name or UID (24 hexadecimal digits).
     ///
-    /// A name is looked up once, at the first call; a project that does not exist is the error
-    /// [`Scope`](ErrorKind::Scope) of that call.
+    /// A name is resolved once, on the first call. If the project does not exist, that call fails with
+    /// [`Scope`](ErrorKind::Scope).
     #[must_use]
     pub fn project(&self, name_or_uid: impl Into<String>) -> Self {
         Self {
@@ -103,7 +121,7 @@ impl Client {
         }
     }
 
-    /// A handle whose calls apply to the tenant.
+    /// Returns a client that is scoped to the tenant instead of a project.
     #[must_use]
     pub fn tenant(&self) -> Self {
         Self {
@@ -112,7 +130,7 @@ impl Client {
         }
     }
 
-    /// The project to which calls apply, as it was given; `None`: the tenant.
+    /// Returns the project name or UID that the client is scoped to, or `None` for tenant scope.
     pub fn project_name_or_uid(&self) -> Option<&str> {
         match &self.scope {
             Scope::Tenant => None,
@@ -120,7 +138,7 @@ impl Client {
         }
     }
 
-    /// The same client with another timeout for each attempt.
+    /// Returns a copy of the client with a different timeout for each request attempt.
     #[must_use]
     pub fn with_timeout(&self, timeout: Duration) -> Self {
         Self {
@@ -129,7 +147,8 @@ impl Client {
         }
     }
 
-    /// The same client, which also tells status, headers (with `AuditUid`) and attempts of each answer to `log`.
+    /// Returns a copy of the client that records the status, headers (including `AuditUid`) and attempt count of each
+    /// response in `log`.
     #[must_use]
     pub fn with_response_log(&self, log: ResponseLog) -> Self {
         Self {
@@ -138,7 +157,8 @@ impl Client {
         }
     }
 
-    /// The same client, which also notes in `log` what it changes: for calls that may be dropped before they answer.
+    /// Returns a copy of the client that records the changes it makes in `log`. Use it to find out what a cancelled
+    /// call had already changed.
     #[must_use]
     pub fn with_change_log(&self, log: ChangeLog) -> Self {
         Self {
@@ -147,7 +167,7 @@ impl Client {
         }
     }
 
-    /// The same client for the calls of one handle: it looks the handle's name up once.
+    /// Returns a copy of the client for use by one handle. The copy resolves the handle's name to a UID only once.
     #[doc(hidden)]
     #[must_use]
     pub fn for_handle(&self) -> Self {
@@ -157,11 +177,8 @@ impl Client {
         }
     }
 
-    /// Sends a request that this version has no call for, with the same credentials, scope, retries and errors.
-    /// The answer is `Null` if there is no body.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Sends a raw API request with the client's credentials, scope, retries and error handling. Use it for endpoints
+    /// that have no method. Returns `Null` if the response has no body.
     pub async fn call(
         &self,
         method: Method,
@@ -187,12 +204,12 @@ impl Client {
         lenient::decode(response.body()).map_err(|error| self.http.unreadable("call", &error))
     }
 
-    /// The server's URL, without the version of the API.
+    /// Returns the base URL of Palette, without the API version.
     pub fn base_url(&self) -> &Url {
         &self.base
     }
 
-    /// The clock of waiters.
+    /// Returns the clock that the `wait_*` methods use for polling and timeouts.
     pub fn clock(&self) -> &Clock {
         self.http.clock()
     }
@@ -499,13 +516,14 @@ impl fmt::Debug for Client {
     }
 }
 
-/// Makes a [`Client`].
+/// A builder for a Palette [`Client`].
 ///
 /// ```
+/// # mod palette_maas { pub use palette_client as palette; }
 /// # fn main() -> Result<(), palette_client::Error> {
 /// use std::time::Duration;
 ///
-/// let palette = palette_client::Client::builder("https://api.spectrocloud.com")
+/// let palette = palette_maas::palette::Client::builder("https://api.spectrocloud.com")
 ///     .api_key("my-api-key")
 ///     .project("Default")
 ///     .timeout(Duration::from_secs(30))
@@ -522,20 +540,20 @@ pub struct ClientBuilder {
 }
 
 impl ClientBuilder {
-    /// Reads `PALETTE_URL`, `PALETTE_API_KEY` and, if there is one, `PALETTE_PROJECT` (a name or a uid).
+    /// Creates a builder from `PALETTE_URL`, `PALETTE_API_KEY` and the optional `PALETTE_PROJECT` (a name or UID).
     ///
-    /// Second names are `SPECTROCLOUD_HOST` (a host without scheme means `https://`) and `SPECTROCLOUD_APIKEY`.
+    /// `SPECTROCLOUD_HOST` and `SPECTROCLOUD_APIKEY` are accepted as aliases. A host without a scheme uses `https://`.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) names the variables that are missing.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if a required variable is missing. The error names the variable.
     pub fn from_env() -> Result<Self, Error> {
         Self::from_vars(sdk_transport::environment::text)
     }
 
-    /// The same with another source of variables.
+    /// Like [`ClientBuilder::from_env`], but reads the variables through `var` instead of the process environment.
     ///
     /// # Errors
-    /// As [`ClientBuilder::from_env`].
+    /// The same errors as [`ClientBuilder::from_env`].
     pub fn from_vars(var: impl Fn(&str) -> Option<String>) -> Result<Self, Error> {
         // One that is set and empty was to name another server than its second name does.
         let is_absent = |name: &str| var(name).is_none();
@@ -587,14 +605,15 @@ impl ClientBuilder {
         }
     }
 
-    /// The API key, sent in the header `ApiKey`. Without one, [`Client::log_in`] comes first.
+    /// Sets the API key, which is sent in the `ApiKey` header. Without a key, call [`Client::log_in`] before any other
+    /// call.
     #[must_use]
     pub fn api_key(mut self, key: impl Into<Secret>) -> Self {
         self.api_key = Some(key.into());
         self
     }
 
-    /// Calls apply to this project (name or uid); see [`Client::project`]. Without it they apply to the tenant.
+    /// Scopes the client to a project, given by name or UID. See [`Client::project`]. Default: tenant scope.
     #[must_use]
     pub fn project(mut self, name_or_uid: impl Into<String>) -> Self {
         self.project = Some(name_or_uid.into());
@@ -603,18 +622,19 @@ impl ClientBuilder {
 
     sdk_transport::shared_settings!();
 
-    /// Does not hold requests back to stay under Palette's published rate limits; for servers that have none.
+    /// Disables client-side throttling to Palette's published rate limits. Use it for installations that have no rate
+    /// limits.
     #[must_use]
     pub fn no_rate_limits(mut self) -> Self {
         self.rate_limits = false;
         self
     }
 
-    /// The client. Nothing is sent yet.
+    /// Builds the client. Does not send a request.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) says which option is malformed; [`Tls`](ErrorKind::Tls) that the
-    /// certificates cannot be used.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if an option is malformed; the error names the option.
+    /// [`Tls`](ErrorKind::Tls) if the certificates cannot be loaded.
     pub fn build(self) -> Result<Client, Error> {
         for name in ["ApiKey", "Authorization", "ProjectUid"] {
             if self.options.headers.contains_key(name) {
@@ -661,7 +681,7 @@ impl ClientBuilder {
     }
 }
 
-/// Without the URL, which is not checked yet and may hold a password.
+/// Omits the URL, which has not been validated yet and may contain a password.
 impl fmt::Debug for ClientBuilder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("ClientBuilder")

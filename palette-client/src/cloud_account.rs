@@ -1,4 +1,4 @@
-//! Cloud accounts: how Palette reaches a MAAS region, through a gateway.
+//! Cloud accounts: the credentials that Palette uses to reach MAAS through a gateway.
 
 use std::collections::BTreeMap;
 
@@ -12,84 +12,84 @@ use serde_json::{Value, json};
 use crate::reading::named;
 use crate::{GATEWAY_ANNOTATION, Gateway, Metadata};
 
-/// A MAAS account. Mirrors `v1MaasAccount`.
+/// A MAAS cloud account: the endpoint and API key that Palette uses to reach a MAAS region. Mirrors `v1MaasAccount`.
 #[model(key = "metadata/uid")]
 pub struct CloudAccount {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name, uid; the gateway is the annotation `overlordUid`.
+    /// The account's metadata, including its name and UID. The `overlordUid` annotation identifies its gateway.
     pub metadata: Metadata,
-    /// How MAAS is reached.
+    /// The MAAS endpoint and API key.
     pub spec: CloudAccountSpec,
-    /// Its state.
+    /// The current status of the cloud account.
     pub status: Option<CloudAccountStatus>,
 }
 
-/// How MAAS is reached. Mirrors `v1MaasCloudAccount`.
+/// The MAAS connection settings of a cloud account. Mirrors `v1MaasCloudAccount`.
 #[model]
 pub struct CloudAccountSpec {
-    /// MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`.
+    /// The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`.
     pub api_endpoint: String,
-    /// The MAAS API key; the server may send a mask in its place. Never sent back.
+    /// The MAAS API key. Palette may return a masked value, so the client never sends this value back.
     pub api_key: Option<Secret>,
-    /// The subnets whose addresses the API server's DNS name prefers, in order.
+    /// The subnets to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name.
     pub preferred_subnets: Vec<String>,
 }
 
-/// The state of an account. Mirrors `v1CloudAccountStatus`.
+/// The status of a cloud account. Mirrors `v1CloudAccountStatus`.
 #[model]
 pub struct CloudAccountStatus {
-    /// A free word.
+    /// The state of the cloud account, as a free-form string from Palette.
     pub state: String,
-    /// When the cloud's token ends, if there is one.
+    /// When the cloud provider's token expires, if the account uses a token.
     pub token_expiry: Option<Timestamp>,
-    /// When the cloud's token was made, if there is one.
+    /// When the cloud provider's token was generated, if the account uses a token.
     pub token_generation_time: Option<Timestamp>,
 }
 
-/// How a gateway reaches MAAS. Mirrors `v1MaasCloudAccount`.
+/// The endpoint and API key that a gateway uses to connect to MAAS. Mirrors `v1MaasCloudAccount`.
 #[options(new = false)]
 pub struct MaasCredentials {
-    /// MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`.
+    /// The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`.
     #[wire("apiEndpoint")]
     pub endpoint: String,
-    /// The MAAS API key, `consumer:key:secret`.
+    /// The MAAS API key, in the form `consumer:key:secret`.
     #[wire("apiKey")]
     pub api_key: Secret,
-    /// The subnets (CIDR) whose addresses the API server's DNS name prefers, in order.
+    /// The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name.
     #[wire("preferredSubnets")]
     pub preferred_subnets: Vec<String>,
 }
 
 impl MaasCredentials {
-    /// An endpoint and a key.
+    /// Creates credentials from a MAAS endpoint and API key.
     pub fn new(endpoint: impl Into<String>, api_key: impl Into<Secret>) -> Self {
         Self::default().endpoint(endpoint).api_key(api_key)
     }
 }
 
-/// A cloud account as it is to be. Mirrors `v1MaasAccount`.
+/// The desired configuration of a cloud account. Mirrors `v1MaasAccount`.
 #[options(new = false)]
 pub struct CloudAccountOptions {
-    /// The name; unique in its scope.
+    /// The name of the cloud account. Must be unique within its project or tenant.
     #[wire("metadata/name")]
     pub name: String,
-    /// The gateway that reaches MAAS. Without one, Palette itself tries to.
+    /// The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to MAAS directly.
     #[of(Gateway)]
     #[wire("metadata/annotations/overlordUid")]
     pub gateway_uid: Option<String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the cloud account. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// How MAAS is reached. The key has to be given at every update: the server does not give it back.
+    /// The MAAS endpoint and API key. Include the key in every update, because Palette does not return it.
     #[wire("spec")]
     pub credentials: MaasCredentials,
 }
 
 impl CloudAccountOptions {
-    /// An account of this name through this gateway.
+    /// Creates options for a cloud account that connects to MAAS through the given gateway.
     pub fn new(
         name: impl Into<String>,
         gateway_uid: impl Into<String>,
@@ -103,7 +103,7 @@ impl CloudAccountOptions {
 }
 
 impl CloudAccount {
-    /// The gateway that reaches MAAS.
+    /// Returns the UID of the gateway that connects to MAAS.
     pub fn gateway_uid(&self) -> Option<&str> {
         self.metadata
             .annotations
@@ -112,37 +112,39 @@ impl CloudAccount {
     }
 }
 
-/// Which accounts to list, and in which order.
+/// Filter and sort options for listing cloud accounts.
 #[options(filter)]
 pub struct CloudAccountFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer, like `metadata.uid,metadata.name`. All by default.
+    /// The fields to include in the response, such as `metadata.uid,metadata.name`. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
-/// MAAS accounts.
+/// Lists, creates and validates MAAS cloud accounts.
 #[calls(cloud_accounts, noun = "cloud_account")]
 impl CloudAccounts {
-    /// The accounts, page by page. Mirrors `GET /v1/cloudaccounts/maas`.
+    /// Lists the MAAS cloud accounts, one page at a time.
+    ///
+    /// Calls `GET /v1/cloudaccounts/maas`.
     #[get("/v1/cloudaccounts/maas")]
     pub fn list(&self, filter: &CloudAccountFilter) -> Pager<CloudAccount>;
 
-    /// One account, by its uid or its name.
+    /// Gets a cloud account by UID or name.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+    /// Calls `GET /v1/cloudaccounts/maas/{uid}`.
     #[get("/v1/cloudaccounts/maas/{uid}")]
     pub async fn get(&self, #[of(CloudAccount)] uid: &str) -> Result<CloudAccount, Error>;
 
-    /// The account with exactly this name.
+    /// Finds a cloud account by exact name.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a cloud account with this name.
     pub async fn find(&self, name: &str) -> Result<CloudAccount, Error> {
         let all = self
             .list(&CloudAccountFilter::default())
@@ -153,66 +155,67 @@ impl CloudAccounts {
         named(found, "cloud_account", name)
     }
 
-    /// Creates an account and returns its uid. In the tenant's scope (`tenant()` of the client) all projects
-    /// may use it.
+    /// Creates a cloud account and returns its UID. An account created in tenant scope (with the client's `tenant()`)
+    /// is available to all projects.
     ///
-    /// Mirrors `POST /v1/cloudaccounts/maas`.
+    /// Calls `POST /v1/cloudaccounts/maas`.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) and as any call.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the name is in use.
     #[post("/v1/cloudaccounts/maas", answer = "uid")]
     pub async fn create(&self, options: &CloudAccountOptions) -> Result<String, Error>;
 
-    /// Has Palette itself try these credentials, without a gateway; see
-    /// [`GatewayHandle::validate_account`](crate::GatewayHandle::validate_account). Nothing is stored.
+    /// Validates MAAS credentials directly from Palette, without a gateway. Nothing is stored. To validate through a
+    /// gateway, use [`GatewayHandle::validate_account`](crate::GatewayHandle::validate_account).
     ///
-    /// Mirrors `POST /v1/clouds/maas/account/validate`.
+    /// Calls `POST /v1/clouds/maas/account/validate`.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) with the reason if MAAS does not accept them.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest), with the reason, if MAAS rejects the credentials.
     #[post("/v1/clouds/maas/account/validate", reading)]
     pub async fn validate(&self, credentials: &MaasCredentials) -> Result<(), Error>;
 
-    /// The accounts of all clouds at a glance, page by page.
+    /// Lists summaries of the cloud accounts for all cloud types, one page at a time.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/summary`.
+    /// Calls `GET /v1/cloudaccounts/summary`.
     #[get("/v1/cloudaccounts/summary")]
     pub fn summaries(&self, filter: &CloudAccountSummaryFilter) -> Pager<CloudAccountSummary>;
 }
 
-/// Which accounts of all clouds to list, and in which order.
+/// Filter and sort options for listing the cloud accounts of all cloud types.
 #[options(filter)]
 pub struct CloudAccountSummaryFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
 }
 
-/// An account of any cloud at a glance. Mirrors `v1CloudAccountSummary`.
+/// A summary of a cloud account of any cloud type. Mirrors `v1CloudAccountSummary`.
 #[model(key = "metadata/uid", names(CloudAccount))]
 pub struct CloudAccountSummary {
-    /// The cloud, e.g. `maas`.
+    /// The cloud type, such as `maas`.
     pub kind: String,
-    /// Name, uid; the annotation `scope` says whom it belongs to.
+    /// The account's metadata, including its name and UID. The `scope` annotation says whether a project or the tenant
+    /// owns it.
     pub metadata: Metadata,
-    /// Which account of the cloud it is.
+    /// Identifies the account at the cloud provider.
     #[wire("specSummary")]
     pub spec: CloudAccountSummarySpec,
-    /// Its state.
+    /// The current status of the cloud account.
     pub status: CloudAccountStatus,
 }
 
-/// Which account of its cloud an account is. Mirrors `v1CloudAccountSummary.specSummary`.
+/// Identifies a cloud account at its cloud provider. Mirrors `v1CloudAccountSummary.specSummary`.
 #[model]
 pub struct CloudAccountSummarySpec {
-    /// The account's id in the cloud.
+    /// The account ID at the cloud provider.
     pub account_id: String,
 }
 
-/// One MAAS account, by its uid.
+/// Operates on one MAAS cloud account, identified by UID or name.
 ///
 /// ```no_run
 /// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
@@ -222,22 +225,19 @@ pub struct CloudAccountSummarySpec {
 /// ```
 #[calls(cloud_account(#[of(CloudAccount)] uid), noun = "cloud_account")]
 impl CloudAccountHandle {
-    /// The account.
+    /// Gets the cloud account.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+    /// Calls `GET /v1/cloudaccounts/maas/{uid}`.
     #[get("/v1/cloudaccounts/maas/{uid}")]
     pub async fn get(&self) -> Result<CloudAccount, Error>;
 
-    /// Replaces the account.
+    /// Replaces the cloud account's settings.
     ///
-    /// Mirrors `PUT /v1/cloudaccounts/maas/{uid}`.
+    /// Calls `PUT /v1/cloudaccounts/maas/{uid}`.
     #[put("/v1/cloudaccounts/maas/{uid}")]
     pub async fn update(&self, options: &CloudAccountOptions) -> Result<(), Error>;
 
-    /// Gives the account another name; the key need not be given.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Renames the cloud account. You do not need to provide the MAAS API key.
     pub async fn rename(&self, name: &str) -> Result<(), Error> {
         let operation = json!({"op": "replace", "path": "/metadata/name", "value": name});
         self.patch(&[operation]).await
@@ -246,12 +246,11 @@ impl CloudAccountHandle {
     #[patch("/v1/cloudaccounts/maas/{uid}", called = "rename")]
     async fn patch(&self, #[wire("")] operations: &[Value]) -> Result<(), Error>;
 
-    /// Gives the account another MAAS API key and leaves everything else as it is. The gateway tries the new key first: if
-    /// MAAS does not accept it, the account keeps the old one.
+    /// Replaces the account's MAAS API key without changing other settings. The gateway validates the new key first. If
+    /// MAAS rejects it, the account keeps the old key.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) with the gateway's reason if MAAS does not accept the key, and as any
-    /// call.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest), with the reason from the gateway, if MAAS rejects the key.
     pub async fn replace_key(&self, api_key: &Secret) -> Result<(), Error> {
         let account = self.get().await?;
         let credentials = MaasCredentials::new(&account.spec.api_endpoint, api_key.clone())
@@ -273,18 +272,19 @@ impl CloudAccountHandle {
         self.update(&options).await
     }
 
-    /// Says where the account's machines stand.
+    /// Sets the geographic location of the account's machines.
     ///
-    /// Mirrors `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
+    /// Calls `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
     #[patch("/v1/cloudaccounts/{uid}/geoLocation")]
     pub async fn set_location(&self, latitude: f64, longitude: f64) -> Result<(), Error>;
 
-    /// Deletes the account.
+    /// Deletes the cloud account.
     ///
-    /// Mirrors `DELETE /v1/cloudaccounts/maas/{uid}`.
+    /// Calls `DELETE /v1/cloudaccounts/maas/{uid}`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound), or [`StateConflict`](crate::ErrorKind::StateConflict) while clusters use it.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the account does not exist.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if clusters still use it.
     #[delete("/v1/cloudaccounts/maas/{uid}")]
     pub async fn delete(&self) -> Result<(), Error>;
 }

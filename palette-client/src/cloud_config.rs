@@ -1,4 +1,4 @@
-//! Cloud configurations: what a cluster asks of MAAS.
+//! Cloud configurations: the MAAS settings and node pools of a cluster.
 
 use std::collections::BTreeMap;
 
@@ -9,75 +9,75 @@ use sdk_transport::{
 
 use crate::{Condition, Metadata, NodePool, NodePoolOptions, Reference};
 
-/// The cloud configuration of a cluster. Mirrors `v1MaasCloudConfig`.
+/// The cloud configuration of a cluster, which holds its MAAS settings and node pools. Mirrors `v1MaasCloudConfig`.
 #[model(key = "metadata/uid")]
 pub struct CloudConfig {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The cloud configuration's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What is asked.
+    /// The cloud account, cluster-wide MAAS settings and node pools.
     pub spec: CloudConfigSpec,
-    /// What came of it.
+    /// The provisioning status and node image.
     pub status: CloudConfigStatus,
 }
 
-/// What a cluster asks of MAAS. Mirrors `v1MaasCloudConfigSpec`.
+/// The cloud account, cluster-wide MAAS settings and node pools of a cluster. Mirrors `v1MaasCloudConfigSpec`.
 #[model]
 pub struct CloudConfigSpec {
-    /// The cloud account.
+    /// The cloud account that the cluster uses.
     pub cloud_account_ref: Option<Reference>,
-    /// What holds for the whole cluster.
+    /// The MAAS settings that apply to the whole cluster.
     pub cluster_config: MaasConfig,
-    /// The node pools.
+    /// The node pools of the cluster.
     #[wire("machinePoolConfig")]
     pub node_pools: Vec<NodePool>,
 }
 
-/// What holds for the whole cluster. Mirrors `v1MaasClusterConfig`.
+/// The MAAS settings that apply to a whole cluster. Mirrors `v1MaasClusterConfig`.
 #[model]
 pub struct MaasConfig {
-    /// The DNS domain in MAAS; it cannot be changed.
+    /// The MAAS DNS domain. Cannot be changed after the cluster is created.
     pub domain: String,
-    /// NTP servers in place of the image's.
+    /// NTP servers that override those in the OS image.
     pub ntp_servers: Vec<String>,
-    /// SSH keys of the user `spectro`.
+    /// The SSH public keys to install for the `spectro` user on each node.
     pub ssh_keys: Vec<String>,
-    /// Whether nodes have fixed addresses from an IP pool.
+    /// Whether nodes get static IP addresses from an IP pool.
     pub static_ip: bool,
-    /// Whether the nodes are made hosts of LXD machines.
+    /// Whether to set up the nodes as hosts for LXD virtual machines.
     pub enable_lxd_vm: bool,
-    /// YAML that overrides settings of Cluster API.
+    /// YAML that overrides Cluster API settings.
     #[wire("overrideClusterAPIConfig")]
     pub cluster_api_configuration: Option<String>,
 }
 
-/// What holds for the whole cluster, as it is to be. What is left out is removed. Mirrors `v1MaasClusterConfig`.
+/// The desired MAAS settings for a whole cluster. Settings that you omit are removed. Mirrors `v1MaasClusterConfig`.
 #[options]
 pub struct MaasConfigOptions {
-    /// The DNS domain in MAAS, as it is: it cannot be changed.
+    /// The cluster's current MAAS DNS domain. It cannot be changed.
     pub domain: String,
-    /// Whether the nodes are made hosts of LXD machines.
+    /// Whether to set up the nodes as hosts for LXD virtual machines.
     #[wire("enableLxdVm")]
     pub enable_lxd_vm: Option<bool>,
-    /// NTP servers in place of the image's.
+    /// NTP servers that override those in the OS image.
     #[wire("ntpServers")]
     pub ntp_servers: Vec<String>,
-    /// SSH keys of the user `spectro`.
+    /// The SSH public keys to install for the `spectro` user on each node.
     #[wire("sshKeys")]
     pub ssh_keys: Vec<String>,
-    /// Whether nodes have fixed addresses from an IP pool.
+    /// Whether nodes get static IP addresses from an IP pool.
     #[wire("staticIp")]
     pub static_ip: Option<bool>,
-    /// YAML that overrides settings of Cluster API. Newer servers only.
+    /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("overrideClusterAPIConfig")]
     pub cluster_api_configuration: Option<String>,
 }
 
 impl MaasConfig {
-    /// The options that leave everything as it is, to change and send back.
+    /// Converts the current settings to options that you can modify and send as an update.
     pub fn to_options(&self) -> MaasConfigOptions {
         let mut options = MaasConfigOptions {
             domain: self.domain.clone(),
@@ -95,79 +95,83 @@ impl MaasConfig {
     }
 }
 
-/// What came of it. Mirrors `v1MaasCloudConfigStatus`.
+/// The provisioning status and node image of a cloud configuration. Mirrors `v1MaasCloudConfigStatus`.
 #[model]
 pub struct CloudConfigStatus {
-    /// The steps.
+    /// The conditions that track provisioning.
     pub conditions: Vec<Condition>,
-    /// The image of the nodes.
+    /// The OS image of the nodes.
     pub node_image: Option<NodeImage>,
-    /// The image that it was made from.
+    /// The ID of the source image that the node image was built from.
     pub source_image_id: String,
-    /// The digest of the recipe that the image was made by.
+    /// The digest of the Ansible role that built the node image.
     pub ansible_role_digest: String,
-    /// Whether add-ons are part of the image.
+    /// Whether the node image includes add-on layers.
     pub is_addon_layer: bool,
-    /// The digest of each recipe that the image was made by.
+    /// The digest of each Ansible role that built the node image.
     pub role_digest: BTreeMap<String, String>,
-    /// Whether it is an image of Cluster API.
+    /// Whether the nodes use a Cluster API image.
     #[wire("useCapiImage")]
     pub uses_capi_image: bool,
 }
 
-/// An image. Mirrors `v1MaasImage`.
+/// The OS image of a cluster's nodes. Mirrors `v1MaasImage`.
 #[model]
 pub struct NodeImage {
-    /// The name.
+    /// The name of the node image.
     pub name: String,
-    /// A free word.
+    /// The state of the node image, as a free-form string from Palette.
     pub state: String,
 }
 
-/// What a cluster asks of MAAS, by the uid in `spec.cloud_config_ref` of the cluster.
+/// Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
+/// cluster's `spec.cloud_config_ref`.
 #[calls(cloud_config(#[of(CloudConfig)] uid), noun = "cloud_config")]
 impl CloudConfigHandle {
-    /// The configuration. Mirrors `GET /v1/cloudconfigs/maas/{configUid}`.
+    /// Gets the cloud configuration.
+    ///
+    /// Calls `GET /v1/cloudconfigs/maas/{configUid}`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the cloud configuration does not exist.
     #[get("/v1/cloudconfigs/maas/{uid}")]
     pub async fn get(&self) -> Result<CloudConfig, Error>;
 
-    /// Replaces what holds for the whole cluster: SSH keys, NTP servers. It replaces all nodes, one after the other.
+    /// Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
     ///
-    /// Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
+    /// Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
     #[put("/v1/cloudconfigs/maas/{uid}/clusterConfig", body = "clusterConfig")]
     pub async fn update(&self, options: &MaasConfigOptions) -> Result<(), Error>;
 
-    /// Makes these the only SSH keys of the user `spectro`. It replaces all nodes, one after the other.
+    /// Replaces the SSH keys of the `spectro` user. This repaves all nodes, one at a time.
     ///
     /// # Errors
-    /// As [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
+    /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
     pub async fn set_ssh_keys(&self, keys: &[String]) -> Result<(), Error> {
         let now = self.get().await?.spec.cluster_config;
         self.update(&now.to_options().ssh_keys(keys)).await
     }
 
-    /// Makes these the only NTP servers; none means the image's. It replaces all nodes, one after the other.
+    /// Replaces the cluster's NTP servers. An empty list restores those in the OS image. This repaves all nodes, one at
+    /// a time.
     ///
     /// # Errors
-    /// As [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
+    /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
     pub async fn set_ntp_servers(&self, servers: &[String]) -> Result<(), Error> {
         let now = self.get().await?.spec.cluster_config;
         self.update(&now.to_options().ntp_servers(servers)).await
     }
 
-    /// Adds a node pool and returns its uid.
+    /// Adds a node pool and returns its UID.
     ///
-    /// Mirrors `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
+    /// Calls `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
     #[post("/v1/cloudconfigs/maas/{uid}/machinePools", answer = "uid")]
     pub async fn create_node_pool(&self, options: &NodePoolOptions) -> Result<String, Error>;
 
-    /// The node pools, which are part of the configuration.
+    /// Lists the node pools in the cloud configuration.
     ///
     /// # Errors
-    /// As [`CloudConfigHandle::get`].
+    /// The same errors as [`CloudConfigHandle::get`].
     pub async fn node_pools(&self) -> Result<Vec<NodePool>, Error> {
         self.get().await.map(|config| config.spec.node_pools)
     }

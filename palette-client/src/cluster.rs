@@ -1,4 +1,5 @@
-//! Clusters: what they are, and what brings them and removes them. What a new one is made of stands in `cluster_options`.
+//! The cluster model, and calls that create and delete clusters. The options for a new cluster are in
+//! `cluster_options`.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -14,75 +15,98 @@ use crate::{
     VirtualClusters,
 };
 
-/// Where a cluster is. Mirrors `v1ClusterState`.
+/// The lifecycle state of a cluster.
 ///
-/// Running does not mean healthy: that is in the overview's [`Health`](crate::Health).
+/// A Running cluster is not necessarily healthy. Check [`Health`](crate::Health) in the cluster overview.
+///
+/// Mirrors `v1ClusterState`.
 #[open_enum]
 pub enum ClusterState {
-    /// Accepted; also while its gateway is busy.
+    /// The cluster was accepted, but provisioning has not started, for example because its gateway is busy.
     Pending = "Pending",
-    /// Being provisioned.
+    /// The cluster is being provisioned.
     Provisioning = "Provisioning",
-    /// Provisioned.
+    /// The cluster has been provisioned.
     Running = "Running",
-    /// Being deleted.
+    /// The cluster is being deleted.
     Deleting = "Deleting",
-    /// Deleted; the record stays for a while.
+    /// The cluster has been deleted. Palette keeps its record for some time.
     Deleted = "Deleted",
-    /// Failed.
+    /// The cluster is in an error state.
     Error = "Error",
-    /// Being imported.
+    /// The cluster is being imported.
     Importing = "Importing",
-    /// Its agent does not report.
+    /// The cluster's Palette agent is not reporting.
     Unknown = "Unknown",
 }
 
-/// Who manages a cluster. Mirrors `v1ClusterType` and, when read, the `Alloy…` values.
+/// How Palette manages a cluster. The `Alloy…` values appear only in responses.
+///
+/// Mirrors `v1ClusterType`.
 #[open_enum]
 pub enum ClusterType {
-    /// Palette made it.
+    /// Palette provisioned the cluster and manages it.
     PureManage = "PureManage",
-    /// Palette was attached to it.
+    /// Palette is attached to a cluster that it did not provision.
     PureAttach = "PureAttach",
-    /// Imported, watched only.
+    /// An imported cluster that Palette only monitors.
     AlloyMonitor = "AlloyMonitor",
-    /// Imported, with add-ons.
+    /// An imported cluster on which Palette manages add-ons.
     AlloyAssist = "AlloyAssist",
-    /// Imported, fully managed.
+    /// An imported cluster that Palette fully manages.
     AlloyExtend = "AlloyExtend",
 }
 
-/// When a change of profiles is carried out. Mirrors `v1SpcApplySettings.actionType`.
+/// When Palette applies a profile change. Mirrors `v1SpcApplySettings.actionType`.
 #[open_enum]
 pub enum ApplyAction {
-    /// At once.
+    /// Apply the change immediately.
     Now = "DownloadAndInstall",
-    /// When it is asked for.
+    /// Defer the change until you explicitly apply it.
     Later = "DownloadAndInstallLater",
 }
 
-/// A cluster. Mirrors `v1SpectroCluster`.
+/// A Kubernetes cluster that Palette manages.
+///
+/// `spec` holds the desired state and `status` the observed state. This is a snapshot from the time of the request. To
+/// act on the cluster, use [`ClusterHandle`].
+///
+/// Mirrors `v1SpectroCluster`.
+///
+/// ```no_run
+/// # mod palette_maas { pub use palette_client as palette; }
+/// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
+/// use palette_maas::palette::ClusterState;
+///
+/// let cluster = palette.clusters().get("edge-lab").await?;
+/// if cluster.state() == Some(&ClusterState::Running) {
+///     println!("{} has {} profiles", cluster.metadata.name, cluster.spec.profiles.len());
+/// }
+/// # Ok(())
+/// # }
+/// ```
 #[model(key = "metadata/uid")]
 pub struct Cluster {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name, uid, labels; the gateway is the annotation `overlordUid`.
+    /// The cluster's metadata, including its name, UID and labels. The `overlordUid` annotation identifies its gateway.
     pub metadata: Metadata,
-    /// What it is to be.
+    /// The desired state of the cluster.
     pub spec: ClusterSpec,
-    /// How it is; for a moment after the creation there is none.
+    /// The observed state of the cluster. Briefly absent right after creation.
     pub status: Option<ClusterStatus>,
 }
 
 impl Cluster {
-    /// Where it is; `None` for a moment after the creation.
+    /// Returns the lifecycle state of the cluster. Briefly `None` right after creation.
     pub fn state(&self) -> Option<&ClusterState> {
         self.status.as_ref()?.state.as_ref()
     }
 
-    /// The uid for [`Client::cloud_config`](crate::Client::cloud_config).
+    /// Returns the UID of the cluster's cloud configuration, for use with
+    /// [`Client::cloud_config`](crate::Client::cloud_config).
     pub fn cloud_config_uid(&self) -> Option<&str> {
         self.spec
             .cloud_config_ref
@@ -90,7 +114,7 @@ impl Cluster {
             .map(|reference| reference.uid.as_str())
     }
 
-    /// The steps of its provisioning.
+    /// Returns the conditions that track the cluster's provisioning.
     pub fn conditions(&self) -> &[Condition] {
         self.status
             .as_ref()
@@ -98,226 +122,243 @@ impl Cluster {
     }
 }
 
-/// What a cluster is to be. Mirrors `v1SpectroClusterSpec`.
+/// The desired state of a cluster. Mirrors `v1SpectroClusterSpec`.
 #[model]
 pub struct ClusterSpec {
-    /// The cloud configuration.
+    /// A reference to the cluster's cloud configuration.
     pub cloud_config_ref: Option<Reference>,
-    /// The cloud, here `maas`.
+    /// The cloud type, which is `maas` for MAAS clusters.
     pub cloud_type: String,
-    /// Who manages it.
+    /// How Palette manages the cluster.
     pub cluster_type: Option<ClusterType>,
-    /// The attached profiles, as they were when they were attached.
+    /// The attached cluster profiles, as copied at the time they were attached.
     #[wire("clusterProfileTemplates")]
     pub profiles: Vec<ClusterProfileTemplate>,
-    /// How it is managed: patches, time zone, location, resources.
+    /// The management settings, such as OS patching, time zone, location and namespaces.
     pub cluster_config: ClusterConfig,
-    /// The cluster template that it is made of.
+    /// The cluster template that the cluster was created from.
     #[wire("clusterTemplate")]
     pub template: Option<TemplateReference>,
 }
 
-/// How a cluster is. Mirrors `v1SpectroClusterStatus`.
+/// The observed state of a cluster. Mirrors `v1SpectroClusterStatus`.
 #[model]
 pub struct ClusterStatus {
-    /// Where it is.
+    /// The lifecycle state of the cluster.
     pub state: Option<ClusterState>,
-    /// The steps of its provisioning.
+    /// The conditions that track the cluster's provisioning.
     pub conditions: Vec<Condition>,
-    /// The state of each pack.
+    /// The installation status of each pack.
     pub packs: Vec<PackStatus>,
-    /// Where its API server is.
+    /// The endpoints of the cluster's Kubernetes API server.
     pub api_endpoints: Vec<ApiEndpoint>,
-    /// Whether a repave waits for approval.
+    /// The repave status, which shows whether a repave is waiting for approval.
     pub repave: Option<RepaveSummary>,
-    /// Whether a change of profiles waits to be carried out.
+    /// Shows whether a profile change is waiting to be applied.
     pub spc_apply: Option<ApplyStatus>,
-    /// Addresses of its services.
+    /// The load balancer services that the cluster exposes.
     pub services: Vec<LoadBalancerService>,
-    /// Past upgrades.
+    /// The upgrade history of the cluster.
     pub upgrades: Vec<Upgrade>,
-    /// When its creation was aborted.
+    /// When the cluster's creation was aborted, if it was.
     pub abort_timestamp: Option<Timestamp>,
-    /// Services of its add-ons.
+    /// The services that the cluster's add-ons expose.
     pub add_on_services: Vec<AddOnService>,
-    /// How far its import is.
+    /// The import status, for an imported cluster.
     #[wire("clusterImport")]
     pub import_status: Option<ClusterImport>,
-    /// Whether it follows FIPS.
+    /// The FIPS compliance of the cluster.
     pub fips: Option<ClusterFips>,
-    /// Where it stands.
+    /// The geographic location of the cluster.
     pub location: Option<ClusterLocation>,
-    /// What is to be known of its profiles.
+    /// The status of the cluster's profiles.
     pub profile_status: Option<ClusterProfileStatusSummary>,
-    /// Virtual clusters on it, or the cluster that it runs on.
+    /// The virtual clusters on this cluster or, for a virtual cluster, its host cluster.
     #[wire("virtual")]
     pub virtual_clusters: Option<VirtualClusters>,
 }
 
-/// The state of a pack on a cluster. Mirrors `v1ClusterPackStatus`.
+/// The installation status of a pack on a cluster. Mirrors `v1ClusterPackStatus`.
 #[model]
 pub struct PackStatus {
-    /// The pack.
+    /// The name of the pack.
     pub name: String,
-    /// Its version.
+    /// The version of the pack.
     pub version: String,
-    /// The profile that it belongs to.
+    /// The UID of the profile that contains the pack.
     pub profile_uid: String,
-    /// Its kind.
+    /// The pack type, such as `spectro` or `helm`.
     #[wire("type")]
     pub kind: String,
-    /// Whether it is ready.
+    /// The condition that shows whether the pack is ready.
     pub condition: Option<Condition>,
-    /// When its installation began.
+    /// When installation of the pack started.
     pub start_time: Option<Timestamp>,
-    /// When its installation ended.
+    /// When installation of the pack finished.
     pub end_time: Option<Timestamp>,
-    /// Addresses of its services.
+    /// The load balancer services that the pack exposes.
     pub services: Vec<LoadBalancerService>,
-    /// The state of its manifests.
+    /// The status of the pack's manifests.
     pub manifests: Vec<PackManifestStatus>,
 }
 
-/// Where an API server is. Mirrors `v1APIEndpoint`.
+/// The endpoint of a Kubernetes API server. Mirrors `v1APIEndpoint`.
 #[model]
 pub struct ApiEndpoint {
-    /// The host.
+    /// The hostname or IP address of the API server.
     pub host: String,
-    /// The port.
+    /// The port of the API server.
     pub port: u16,
 }
 
-/// Whether a repave waits. Mirrors `v1ClusterRepaveStatus`.
+/// The repave status of a cluster. Mirrors `v1ClusterRepaveStatus`.
 #[model]
 pub struct RepaveSummary {
-    /// Where it is.
+    /// The approval state of the repave.
     pub state: Option<RepaveState>,
 }
 
-/// Whether a change of profiles waits. Mirrors `v1SpcApply`.
+/// The status of a pending profile change on a cluster. Mirrors `v1SpcApply`.
 #[model]
 pub struct ApplyStatus {
-    /// When it is carried out.
+    /// Whether the change is applied immediately or deferred.
     pub action_type: Option<ApplyAction>,
-    /// Whether it can be carried out.
+    /// Whether the change is ready to be applied.
     pub can_be_applied: bool,
-    /// When it was last carried out.
+    /// When a profile change was last applied.
     pub patch_applied_time: Option<Timestamp>,
-    /// When it last changed.
+    /// When the profile change was last modified.
     pub last_modified_time: Option<Timestamp>,
-    /// The digest of its definitions.
+    /// The digest of the custom resource definitions (CRDs).
     pub crd_digest: String,
-    /// The digest of all profiles.
+    /// The hash of all profiles on the cluster.
     pub spc_hash: String,
-    /// The digest of the infrastructure's profile.
+    /// The hash of the infrastructure profile.
     pub spc_infra_hash: String,
 }
 
-/// The address of a service. Mirrors `v1LoadBalancerService`.
+/// A load balancer service on a cluster. Mirrors `v1LoadBalancerService`.
 #[model]
 pub struct LoadBalancerService {
-    /// The name.
+    /// The name of the service.
     pub name: String,
-    /// The host or address.
+    /// The hostname or IP address of the service.
     pub host: String,
-    /// The ports.
+    /// The ports that the service exposes.
     pub ports: Vec<ServicePort>,
 }
 
-/// A port. Mirrors `v1ServicePort`.
+/// A port that a service exposes. Mirrors `v1ServicePort`.
 #[model]
 pub struct ServicePort {
-    /// The number.
+    /// The port number.
     pub port: u16,
-    /// The protocol.
+    /// The protocol of the port, such as TCP.
     pub protocol: String,
 }
 
-/// A past upgrade. Mirrors `v1Upgrades`.
+/// An entry in a cluster's upgrade history. Mirrors `v1Upgrades`.
 #[model]
 pub struct Upgrade {
-    /// Why.
+    /// The reasons for the upgrade.
     pub reason: Vec<String>,
-    /// When.
+    /// When the upgrade happened.
     pub timestamp: Option<Timestamp>,
 }
 
-/// A service of an add-on. Mirrors `v1SpectroClusterAddOnService`.
+/// A service that an add-on exposes. Mirrors `v1SpectroClusterAddOnService`.
 #[model]
 pub struct AddOnService {
-    /// The address.
+    /// The endpoint of the service.
     pub endpoint: String,
-    /// The name.
+    /// The name of the service.
     pub name: String,
 }
 
-/// The state of a manifest of a pack. Mirrors `v1ClusterPackManifestStatus`.
+/// The status of one manifest in a pack. Mirrors `v1ClusterPackManifestStatus`.
 #[model]
 pub struct PackManifestStatus {
-    /// How it is.
+    /// The condition that shows the state of the manifest.
     pub condition: Option<Condition>,
-    /// The name.
+    /// The name of the manifest.
     pub name: String,
-    /// The uid.
+    /// The UID of the manifest.
     pub uid: String,
 }
 
-/// What is to be known of a cluster's profiles. Mirrors `v1ProfileStatus`.
+/// The status of a cluster's profiles. Mirrors `v1ProfileStatus`.
 #[model]
 pub struct ClusterProfileStatusSummary {
-    /// Whether its values hold macros of the user.
+    /// Whether the pack values contain user-defined macros.
     pub has_user_macros: bool,
 }
 
-/// The cluster template that a cluster is made of. Mirrors `v1SpectroClusterTemplateRef`.
+/// A reference to the cluster template that a cluster was created from. Mirrors `v1SpectroClusterTemplateRef`.
 #[model(names(crate::ClusterTemplate))]
 pub struct TemplateReference {
-    /// The project's uid.
+    /// The UID of the project.
     pub project_uid: String,
-    /// The uid.
+    /// The UID of the cluster template.
     pub uid: String,
 }
 
-/// Clusters.
+/// Lists, validates, creates and imports clusters.
+///
+/// To act on one existing cluster, use [`ClusterHandle`].
+///
+/// ```no_run
+/// # mod palette_maas { pub use palette_client as palette; }
+/// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
+/// use palette_maas::palette::ClusterFilter;
+///
+/// let filter = ClusterFilter::new().name_contains("edge");
+/// for cluster in palette.clusters().list(&filter).collect_all().await? {
+///     println!("{}", cluster.metadata.name);
+/// }
+/// # Ok(())
+/// # }
+/// ```
 #[calls(clusters, noun = "cluster")]
 impl Clusters {
-    /// The clusters, page by page.
+    /// Lists the clusters that match the filter, one page at a time.
     ///
-    /// Mirrors `POST /v1/dashboard/spectroclusters/search`.
+    /// Calls `POST /v1/dashboard/spectroclusters/search`.
     #[post("/v1/dashboard/spectroclusters/search", reading)]
     pub fn list(&self, filter: &ClusterFilter) -> Pager<ClusterSummary>;
 
-    /// One cluster, by its uid or its name.
+    /// Gets a cluster by UID or name.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}`.
+    /// Calls `GET /v1/spectroclusters/{uid}`.
     #[get("/v1/spectroclusters/{uid}")]
     pub async fn get(&self, #[of(Cluster)] uid: &str) -> Result<Cluster, Error>;
 
-    /// The cluster with exactly this name that is not deleted. A virtual cluster inside another is never meant.
+    /// Finds a cluster by exact name. Deleted clusters and virtual clusters are ignored.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see,
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if there are several, as in different projects.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a cluster with this name.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if several clusters have the name, for example in different
+    /// projects.
     pub async fn find(&self, name: &str) -> Result<ClusterSummary, Error> {
         named(self.client.cluster_called(name).await?, "cluster", name)
     }
 
-    /// Asks whether a new cluster may have this name.
+    /// Checks whether a name is available for a new cluster.
     ///
-    /// Mirrors `GET /v1/spectroclusters/validate/name`.
+    /// Calls `GET /v1/spectroclusters/validate/name`.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) or [`BadRequest`](crate::ErrorKind::BadRequest) with the server's
-    /// reason if not.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) or [`BadRequest`](crate::ErrorKind::BadRequest), with the
+    /// reason from Palette, if the name cannot be used.
     #[get("/v1/spectroclusters/validate/name")]
     pub async fn validate_name(&self, name: &str) -> Result<(), Error>;
 
-    /// Has the server check a cluster without creating it, and answers what is wrong with it: nothing if it would be created.
+    /// Validates a cluster without creating it. Returns the problems that Palette found, or an empty list if the
+    /// cluster can be created.
     ///
-    /// Mirrors `POST /v1/spectroclusters/maas/validate`.
+    /// Calls `POST /v1/spectroclusters/maas/validate`.
     ///
     /// # Errors
-    /// As any call, and for what makes the request one that Palette cannot check, such as an account that is not there.
+    /// Fails if Palette cannot validate the request at all, for example because the cloud account does not exist.
     pub async fn validate(&self, options: &ClusterOptions) -> Result<Vec<ClusterProblem>, Error> {
         Ok(self.validation(options).await?.problems())
     }
@@ -325,23 +366,27 @@ impl Clusters {
     #[post("/v1/spectroclusters/maas/validate", reading, called = "validate")]
     async fn validation(&self, options: &ClusterOptions) -> Result<ClusterValidation, Error>;
 
-    /// Creates a cluster and returns its uid; see [`ClusterHandle::wait_running_and_healthy`].
+    /// Creates a cluster and returns its UID. Use [`ClusterHandle::wait_running_and_healthy`] to wait for provisioning.
     ///
-    /// Mirrors `POST /v1/spectroclusters/maas`.
+    /// Calls `POST /v1/spectroclusters/maas`.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists), [`BadRequest`](crate::ErrorKind::BadRequest) and as any call.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the name is in use.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if Palette rejects the options.
     #[post("/v1/spectroclusters/maas", answer = "uid")]
     pub async fn create(&self, options: &ClusterOptions) -> Result<String, Error>;
 
-    /// What a cluster would cost per hour, for machines and disks of clouds that have a price.
+    /// Estimates the hourly cost of a cluster. Covers the machines and disks of clouds that have pricing data.
     ///
-    /// Mirrors `POST /v1/spectroclusters/maas/rate`.
+    /// Calls `POST /v1/spectroclusters/maas/rate`.
     #[post("/v1/spectroclusters/maas/rate", reading)]
     pub async fn rate(&self, options: &ClusterRateOptions) -> Result<ClusterRate, Error>;
 }
 
-/// One cluster, by its uid.
+/// Operates on one cluster, identified by UID or name.
+///
+/// Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete it.
+/// Creating the handle does not send a request.
 ///
 /// ```no_run
 /// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
@@ -355,58 +400,62 @@ impl Clusters {
 /// ```
 #[calls(cluster(#[of(Cluster)] uid), noun = "cluster")]
 impl ClusterHandle {
-    /// The cluster.
+    /// Gets the cluster.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}`.
+    /// Calls `GET /v1/spectroclusters/{uid}`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the cluster does not exist.
     #[get("/v1/spectroclusters/{uid}")]
     pub async fn get(&self) -> Result<Cluster, Error>;
 
-    /// Where the cluster is, alone: the cheapest request. Nothing for a moment after the creation.
+    /// Gets only the lifecycle state of the cluster. This is the cheapest status request. Briefly returns `None` right
+    /// after creation.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/status`.
+    /// Calls `GET /v1/spectroclusters/{uid}/status`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the cluster does not exist.
     #[get("/v1/spectroclusters/{uid}/status", answer = "status/state")]
     pub async fn state(&self) -> Result<Option<ClusterState>, Error>;
 
-    /// The cluster at a glance, without its health.
+    /// Gets a summary of the cluster, without its health.
     ///
-    /// Mirrors `GET /v1/dashboard/spectroclusters/{uid}`.
+    /// Calls `GET /v1/dashboard/spectroclusters/{uid}`.
     #[get("/v1/dashboard/spectroclusters/{uid}")]
     pub async fn summary(&self) -> Result<ClusterOverview, Error>;
 
-    /// The cluster at a glance, with its health.
+    /// Gets a summary of the cluster, including its health.
     ///
-    /// Mirrors `GET /v1/dashboard/spectroclusters/{uid}/overview`.
+    /// Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the cluster does not exist.
     #[get("/v1/dashboard/spectroclusters/{uid}/overview")]
     pub async fn overview(&self) -> Result<ClusterOverview, Error>;
 
-    /// Deletes the cluster and releases its machines; see [`ClusterHandle::wait_deleted`]. Its gateway must run.
+    /// Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
+    /// [`ClusterHandle::wait_deleted`] to wait for the result.
     ///
-    /// The same call aborts a cluster that is still being provisioned.
+    /// If the cluster is still being provisioned, this aborts provisioning.
     ///
-    /// Mirrors `DELETE /v1/spectroclusters/{uid}`.
+    /// Calls `DELETE /v1/spectroclusters/{uid}`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the cluster does not exist.
     #[delete("/v1/spectroclusters/{uid}")]
     pub async fn delete(&self) -> Result<(), Error>;
 
-    /// Forgets a cluster whose deletion is stuck. Machines and addresses stay behind and have to be cleaned by hand.
+    /// Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
+    /// clean them up manually.
     ///
-    /// The server allows it after 15 minutes in `Deleting`.
+    /// Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
     ///
-    /// Mirrors `DELETE /v1/spectroclusters/{uid}`.
+    /// Calls `DELETE /v1/spectroclusters/{uid}`.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) or [`BadRequest`](crate::ErrorKind::BadRequest) if it is too early.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) or [`BadRequest`](crate::ErrorKind::BadRequest) if the
+    /// cluster has not been deleting for long enough.
     #[delete("/v1/spectroclusters/{uid}?forceDelete=true")]
     pub async fn force_delete(&self) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! Cluster groups: host clusters on which users start virtual clusters.
+//! Cluster groups: sets of host clusters on which users create virtual clusters.
 
 use std::collections::BTreeMap;
 
@@ -14,233 +14,233 @@ use crate::{
     feature::whole_list, reading::named,
 };
 
-/// What virtual clusters run. Mirrors `v1ClusterKubernetesDistroType`.
+/// The Kubernetes distribution that virtual clusters run. Mirrors `v1ClusterKubernetesDistroType`.
 #[open_enum]
 pub enum KubernetesDistribution {
-    /// K3s.
+    /// The K3s distribution.
     K3s = "k3s",
-    /// Kubernetes as the CNCF publishes it.
+    /// Upstream CNCF Kubernetes.
     Cncf = "cncf_k8s",
-    /// vCluster's own.
+    /// The generic vCluster distribution.
     VCluster = "vcluster-generic",
 }
 
-/// What a cluster group is made of. Mirrors `v1ClusterGroupSpec.type`.
+/// The type of a cluster group. Mirrors `v1ClusterGroupSpec.type`.
 #[open_enum]
 pub enum ClusterGroupType {
-    /// Clusters that host virtual ones.
+    /// A group of clusters that host virtual clusters.
     HostCluster = "hostCluster",
 }
 
-/// A cluster group in a list. Mirrors `v1ClusterGroupSummary`.
+/// A summary of a cluster group, as returned by list calls. Mirrors `v1ClusterGroupSummary`.
 #[model(key = "metadata/uid", names(ClusterGroup))]
 pub struct ClusterGroupSummary {
-    /// Name and uid.
+    /// The cluster group's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster group.
     pub spec: ClusterGroupSummarySpec,
 }
 
-/// What a listed cluster group consists of. Mirrors `v1ClusterGroupSummarySpec`.
+/// The specification in a cluster group summary. Mirrors `v1ClusterGroupSummarySpec`.
 #[model]
 pub struct ClusterGroupSummarySpec {
-    /// The profiles that virtual clusters get.
+    /// The profiles that are applied to virtual clusters in the group.
     #[wire("clusterProfileTemplates")]
     pub profiles: Vec<ProfileSummary>,
-    /// How virtual clusters are reached.
+    /// How virtual clusters are exposed: through an ingress or a load balancer.
     pub endpoint_type: Option<HostEndpointType>,
-    /// The host clusters.
+    /// The host clusters in the group.
     pub host_clusters: Vec<Reference>,
-    /// How many host clusters there are.
+    /// The number of host clusters in the group.
     pub host_clusters_count: i64,
-    /// What virtual clusters run.
+    /// The Kubernetes distribution that virtual clusters run.
     #[wire("kubernetesDistroType")]
     pub distribution: Option<KubernetesDistribution>,
-    /// Whom it belongs to: `project`, `tenant` or `system`.
+    /// The scope that owns the cluster group: `project`, `tenant` or `system`.
     pub scope: String,
-    /// How many virtual clusters there are.
+    /// The number of virtual clusters in the group.
     pub virtual_clusters_count: i64,
 }
 
-/// The name of a cluster group. Mirrors `v1ObjectScopeEntity`.
+/// The name, UID and scope of a cluster group. Mirrors `v1ObjectScopeEntity`.
 #[model(key = "uid", names(ClusterGroup))]
 pub struct ClusterGroupName {
-    /// The name.
+    /// The name of the cluster group.
     pub name: String,
-    /// Whom it belongs to: `project`, `tenant` or `system`.
+    /// The scope that owns the cluster group: `project`, `tenant` or `system`.
     pub scope: String,
-    /// The uid.
+    /// The UID of the cluster group.
     pub uid: String,
 }
 
-/// A cluster group. Mirrors `v1ClusterGroup`.
+/// A cluster group: a set of host clusters on which users create virtual clusters. Mirrors `v1ClusterGroup`.
 #[model(key = "metadata/uid")]
 pub struct ClusterGroup {
-    /// Name and uid.
+    /// The cluster group's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster group.
     pub spec: ClusterGroupSpec,
-    /// How it is.
+    /// The current status of the cluster group.
     pub status: ClusterGroupStatus,
 }
 
-/// What a cluster group consists of. Mirrors `v1ClusterGroupSpec`.
+/// The specification of a cluster group. Mirrors `v1ClusterGroupSpec`.
 #[model]
 pub struct ClusterGroupSpec {
-    /// The profiles that virtual clusters get.
+    /// The profiles that are applied to virtual clusters in the group.
     #[wire("clusterProfileTemplates")]
     pub profiles: Vec<ClusterProfileTemplate>,
-    /// The host clusters.
+    /// The host clusters in the group.
     #[wire("clusterRefs")]
     pub clusters: Vec<WorkspaceCluster>,
-    /// What virtual clusters are like.
+    /// The settings for virtual clusters in the group.
     #[wire("clustersConfig")]
     pub config: Option<ClusterGroupConfig>,
-    /// What it is made of.
+    /// The type of the cluster group.
     #[wire("type")]
     pub kind: Option<ClusterGroupType>,
 }
 
-/// What the virtual clusters of a group are like. Mirrors `v1ClusterGroupClustersConfig`.
+/// The settings for the virtual clusters in a cluster group. Mirrors `v1ClusterGroupClustersConfig`.
 #[model]
 pub struct ClusterGroupConfig {
-    /// How they are reached.
+    /// How virtual clusters are exposed: through an ingress or a load balancer.
     pub endpoint_type: Option<HostEndpointType>,
-    /// How they are reached on each host cluster.
+    /// The endpoint settings for each host cluster.
     #[wire("hostClustersConfig")]
     pub hosts: Vec<ClusterGroupHost>,
-    /// What they run.
+    /// The Kubernetes distribution that virtual clusters run.
     #[wire("kubernetesDistroType")]
     pub distribution: Option<KubernetesDistribution>,
-    /// What each may use.
+    /// The resource limits for each virtual cluster.
     #[wire("limitConfig")]
     pub limits: Option<ClusterGroupLimits>,
-    /// The values of vCluster's Helm chart, in YAML.
+    /// The values for the vCluster Helm chart, as YAML.
     pub values: String,
 }
 
-/// How virtual clusters are reached on a host cluster. Mirrors `v1ClusterGroupHostClusterConfig`.
+/// The endpoint settings for the virtual clusters on one host cluster. Mirrors `v1ClusterGroupHostClusterConfig`.
 #[model]
 pub struct ClusterGroupHost {
-    /// The host cluster's uid.
+    /// The UID of the host cluster.
     pub cluster_uid: String,
-    /// Where they are reached.
+    /// The ingress or load balancer that exposes the virtual clusters.
     #[wire("endpointConfig")]
     pub endpoint: Option<HostClusterEndpointConfig>,
 }
 
-/// What a virtual cluster may use. Mirrors `v1ClusterGroupLimitConfig`.
+/// The resource limits for a virtual cluster. Mirrors `v1ClusterGroupLimitConfig`.
 #[model]
 pub struct ClusterGroupLimits {
-    /// CPU, in thousandths of a core.
+    /// The CPU limit, in millicores.
     pub cpu_milli_core: i64,
-    /// Memory, in MiB.
+    /// The memory limit, in MiB.
     #[wire("memoryMiB")]
     pub memory_mib: i64,
-    /// By how much the host clusters are oversubscribed, in percent.
+    /// The oversubscription of the host clusters, in percent.
     pub over_subscription: i64,
-    /// Storage, in GiB.
+    /// The storage limit, in GiB.
     #[wire("storageGiB")]
     pub storage_gib: i64,
 }
 
-/// Whether a cluster group can be used. Mirrors `v1ClusterGroupStatus`.
+/// The status of a cluster group. Mirrors `v1ClusterGroupStatus`.
 #[model]
 pub struct ClusterGroupStatus {
-    /// Whether it can.
+    /// Whether the cluster group is active and can be used.
     pub is_active: bool,
 }
 
-/// A new cluster group. Mirrors `v1ClusterGroupEntity`.
+/// Settings for a new cluster group. Mirrors `v1ClusterGroupEntity`.
 #[options(finish = new_group)]
 pub struct ClusterGroupOptions {
-    /// Annotations, among them `description`.
+    /// The annotations of the cluster group. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the cluster group. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the cluster group.
     #[wire("metadata/name")]
     pub name: String,
-    /// The add-on profiles that virtual clusters get.
+    /// The add-on profiles to apply to virtual clusters in the group.
     #[wire("spec/profiles")]
     pub profiles: Vec<ProfileOptions>,
-    /// The host clusters.
+    /// The host clusters in the group.
     #[wire("spec/clustersConfig/hostClustersConfig")]
     pub hosts: Vec<ClusterGroupHostOptions>,
-    /// How virtual clusters are reached.
+    /// How virtual clusters are exposed: through an ingress or a load balancer.
     #[wire("spec/clustersConfig/endpointType")]
     pub endpoint_type: Option<HostEndpointType>,
-    /// What virtual clusters run. By default K3s.
+    /// The Kubernetes distribution that virtual clusters run. Default: K3s.
     #[wire("spec/clustersConfig/kubernetesDistroType")]
     pub distribution: Option<KubernetesDistribution>,
-    /// The CPU that each virtual cluster may use, in thousandths of a core.
+    /// The CPU limit for each virtual cluster, in millicores.
     #[wire("spec/clustersConfig/limitConfig/cpuMilliCore")]
     pub cpu_milli_core: Option<u32>,
-    /// The memory that each virtual cluster may use, in MiB.
+    /// The memory limit for each virtual cluster, in MiB.
     #[wire("spec/clustersConfig/limitConfig/memoryMiB")]
     pub memory_mib: Option<u32>,
-    /// The storage that each virtual cluster may use, in GiB.
+    /// The storage limit for each virtual cluster, in GiB.
     #[wire("spec/clustersConfig/limitConfig/storageGiB")]
     pub storage_gib: Option<u32>,
-    /// By how much the host clusters may be oversubscribed, in percent.
+    /// The allowed oversubscription of the host clusters, in percent.
     #[wire("spec/clustersConfig/limitConfig/overSubscription")]
     pub over_subscription: Option<u32>,
-    /// The values of vCluster's Helm chart, in YAML.
+    /// The values for the vCluster Helm chart, as YAML.
     #[wire("spec/clustersConfig/values")]
     pub values: Option<String>,
 }
 
-/// The host clusters of a group, and what virtual clusters on them are like. Mirrors `v1ClusterGroupHostClusterEntity`.
+/// The host clusters and virtual cluster settings of a cluster group. Mirrors `v1ClusterGroupHostClusterEntity`.
 #[options(finish = name_hosts)]
 pub struct UpdateClusterGroup {
-    /// The host clusters.
+    /// The host clusters in the group.
     #[wire("clustersConfig/hostClustersConfig")]
     pub hosts: Vec<ClusterGroupHostOptions>,
-    /// How virtual clusters are reached.
+    /// How virtual clusters are exposed: through an ingress or a load balancer.
     #[wire("clustersConfig/endpointType")]
     pub endpoint_type: Option<HostEndpointType>,
-    /// What virtual clusters run. By default K3s.
+    /// The Kubernetes distribution that virtual clusters run. Default: K3s.
     #[wire("clustersConfig/kubernetesDistroType")]
     pub distribution: Option<KubernetesDistribution>,
-    /// The CPU that each virtual cluster may use, in thousandths of a core.
+    /// The CPU limit for each virtual cluster, in millicores.
     #[wire("clustersConfig/limitConfig/cpuMilliCore")]
     pub cpu_milli_core: Option<u32>,
-    /// The memory that each virtual cluster may use, in MiB.
+    /// The memory limit for each virtual cluster, in MiB.
     #[wire("clustersConfig/limitConfig/memoryMiB")]
     pub memory_mib: Option<u32>,
-    /// The storage that each virtual cluster may use, in GiB.
+    /// The storage limit for each virtual cluster, in GiB.
     #[wire("clustersConfig/limitConfig/storageGiB")]
     pub storage_gib: Option<u32>,
-    /// By how much the host clusters may be oversubscribed, in percent.
+    /// The allowed oversubscription of the host clusters, in percent.
     #[wire("clustersConfig/limitConfig/overSubscription")]
     pub over_subscription: Option<u32>,
-    /// The values of vCluster's Helm chart, in YAML.
+    /// The values for the vCluster Helm chart, as YAML.
     #[wire("clustersConfig/values")]
     pub values: Option<String>,
 }
 
-/// A host cluster of a group. Mirrors `v1ClusterGroupHostClusterConfig`.
+/// A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`.
 #[options]
 pub struct ClusterGroupHostOptions {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     #[of(Cluster)]
     #[wire("clusterUid")]
     pub uid: String,
-    /// The ingress's host, e.g. `*.dev.example.com`.
+    /// The ingress hostname, such as `*.dev.example.com`.
     #[wire("endpointConfig/ingressConfig/host")]
     pub ingress_host: Option<String>,
-    /// The ingress's port.
+    /// The ingress port.
     #[wire("endpointConfig/ingressConfig/port")]
     pub ingress_port: Option<u32>,
-    /// The load balancer's external addresses.
+    /// The external IP addresses of the load balancer.
     #[wire("endpointConfig/loadBalancerConfig/externalIPs")]
     pub external_ips: Vec<String>,
-    /// The load balancer's traffic policy.
+    /// The external traffic policy of the load balancer.
     #[wire("endpointConfig/loadBalancerConfig/externalTrafficPolicy")]
     pub external_traffic_policy: Option<String>,
-    /// The networks (CIDR) that may reach the load balancer.
+    /// The source CIDRs that are allowed to reach the load balancer.
     #[wire("endpointConfig/loadBalancerConfig/loadBalancerSourceRanges")]
     pub source_ranges: Vec<String>,
 }
@@ -266,53 +266,53 @@ fn name_hosts(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(
 
 whole_list!(profiles);
 
-/// The profiles that virtual clusters of a group get. Mirrors `v1SpectroClusterProfiles`.
+/// The profiles to apply to the virtual clusters in a cluster group. Mirrors `v1SpectroClusterProfiles`.
 #[options(finish = profiles)]
 pub struct ClusterGroupProfilesOptions {
-    /// The profiles; none removes all.
+    /// The complete list of profiles. An empty list removes all profiles.
     pub profiles: Vec<ProfileOptions>,
 }
 
-/// Cluster groups.
+/// Manages cluster groups.
 #[calls(cluster_groups, noun = "cluster_group")]
 impl ClusterGroups {
-    /// All of them.
+    /// Lists all cluster groups.
     ///
-    /// Mirrors `GET /v1/clustergroups/hostCluster`.
+    /// Calls `GET /v1/clustergroups/hostCluster`.
     #[get("/v1/clustergroups/hostCluster", answer = "summaries")]
     pub async fn list(&self) -> Result<Vec<ClusterGroupSummary>, Error>;
 
-    /// The names of all cluster groups, which is all that a look-up needs.
+    /// Lists only the names and UIDs of all cluster groups.
     ///
-    /// Mirrors `GET /v1/clustergroups/hostCluster/metadata`.
+    /// Calls `GET /v1/clustergroups/hostCluster/metadata`.
     #[get("/v1/clustergroups/hostCluster/metadata")]
     pub async fn names(&self) -> Result<List<ClusterGroupName>, Error>;
 
-    /// The one with exactly this name.
+    /// Finds a cluster group by exact name.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a cluster group with this name.
     pub async fn find(&self, name: &str) -> Result<ClusterGroup, Error> {
         let found = self.names().await?.complete()?;
         let found = found.iter().find(|group| group.name == name);
         self.get(&named(found, "cluster_group", name)?.uid).await
     }
 
-    /// One cluster group.
+    /// Gets a cluster group.
     ///
-    /// Mirrors `GET /v1/clustergroups/{uid}`.
+    /// Calls `GET /v1/clustergroups/{uid}`.
     #[get("/v1/clustergroups/{uid}")]
     pub async fn get(&self, #[of(ClusterGroup)] uid: &str) -> Result<ClusterGroup, Error>;
 
-    /// Creates a cluster group and returns its uid.
+    /// Creates a cluster group and returns its UID.
     ///
-    /// Mirrors `POST /v1/clustergroups`.
+    /// Calls `POST /v1/clustergroups`.
     #[post("/v1/clustergroups", answer = "uid")]
     pub async fn create(&self, options: &ClusterGroupOptions) -> Result<String, Error>;
 
-    /// Replaces a group's host clusters, and what virtual clusters on them are like.
+    /// Replaces a cluster group's host clusters and virtual cluster settings.
     ///
-    /// Mirrors `PUT /v1/clustergroups/{uid}/hostCluster`.
+    /// Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
     #[put("/v1/clustergroups/{uid}/hostCluster")]
     pub async fn update(
         &self,
@@ -322,7 +322,7 @@ impl ClusterGroups {
 
     /// Replaces a group's name, labels and annotations.
     ///
-    /// Mirrors `PUT /v1/clustergroups/{uid}/meta`.
+    /// Calls `PUT /v1/clustergroups/{uid}/meta`.
     #[put("/v1/clustergroups/{uid}/meta")]
     pub async fn update_metadata(
         &self,
@@ -330,9 +330,9 @@ impl ClusterGroups {
         options: &MetadataOptions,
     ) -> Result<(), Error>;
 
-    /// Replaces the profiles that virtual clusters of a group get.
+    /// Replaces the profiles that are applied to a group's virtual clusters.
     ///
-    /// Mirrors `PUT /v1/clustergroups/{uid}/profiles`.
+    /// Calls `PUT /v1/clustergroups/{uid}/profiles`.
     #[put("/v1/clustergroups/{uid}/profiles")]
     pub async fn replace_profiles(
         &self,
@@ -340,9 +340,9 @@ impl ClusterGroups {
         options: &ClusterGroupProfilesOptions,
     ) -> Result<(), Error>;
 
-    /// Deletes a cluster group. Its host clusters stay.
+    /// Deletes a cluster group. Its host clusters are not deleted.
     ///
-    /// Mirrors `DELETE /v1/clustergroups/{uid}`.
+    /// Calls `DELETE /v1/clustergroups/{uid}`.
     #[delete("/v1/clustergroups/{uid}")]
     pub async fn delete(&self, #[of(ClusterGroup)] uid: &str) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! Clusters that Palette did not make.
+//! Imports existing clusters into Palette.
 
 use std::collections::BTreeMap;
 
@@ -10,73 +10,74 @@ use sdk_transport::{
 
 use crate::{ClusterHandle, Clusters};
 
-/// How far Palette may go with an imported cluster. Mirrors `v1ImportClusterConfig.importMode`.
+/// The level of access that Palette has to an imported cluster. Mirrors `v1ImportClusterConfig.importMode`.
 #[open_enum]
 pub enum ImportMode {
-    /// It only watches.
+    /// Palette only monitors the cluster.
     ReadOnly = "read-only",
 }
 
-/// A cluster that exists already. Mirrors `v1SpectroMaasClusterImportEntity` and `v1SpectroGenericClusterImportEntity`.
+/// Options for importing an existing cluster. Mirrors `v1SpectroMaasClusterImportEntity` and
+/// `v1SpectroGenericClusterImportEntity`.
 #[options]
 pub struct ImportOptions {
-    /// Annotations.
+    /// The annotations of the cluster.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the cluster. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the cluster.
     #[wire("metadata/name")]
     pub name: String,
-    /// How far Palette may go. By default it manages the cluster.
+    /// The level of access that Palette has. Default: Palette manages the cluster.
     #[wire("spec/clusterConfig/importMode")]
     pub mode: Option<ImportMode>,
-    /// Where the authority's certificate is in the containers.
+    /// The path at which the proxy's CA certificate is mounted in containers.
     #[wire("spec/clusterConfig/proxy/caContainerMountPath")]
     pub ca_container_mount_path: Option<String>,
-    /// Where the authority's certificate is on the nodes.
+    /// The path of the proxy's CA certificate on the nodes.
     #[wire("spec/clusterConfig/proxy/caHostPath")]
     pub ca_host_path: Option<String>,
-    /// The proxy for HTTP.
+    /// The URL of the HTTP proxy.
     #[wire("spec/clusterConfig/proxy/httpProxy")]
     pub http_proxy: Option<String>,
-    /// The proxy for HTTPS.
+    /// The URL of the HTTPS proxy.
     #[wire("spec/clusterConfig/proxy/httpsProxy")]
     pub https_proxy: Option<String>,
-    /// What is reached without a proxy, with commas.
+    /// The hosts that bypass the proxy, separated by commas.
     #[wire("spec/clusterConfig/proxy/noProxy")]
     pub no_proxy: Option<String>,
 }
 
 #[calls(noun = "cluster", part = "import")]
 impl Clusters {
-    /// Announces a cluster on MAAS that exists already, and returns its uid. It is imported once the manifest of
-    /// [`ClusterHandle::import_manifest`] is applied to it.
+    /// Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
+    /// from [`ClusterHandle::import_manifest`] to the cluster.
     ///
-    /// Mirrors `POST /v1/spectroclusters/maas/import`.
+    /// Calls `POST /v1/spectroclusters/maas/import`.
     #[post("/v1/spectroclusters/maas/import", answer = "uid")]
     pub async fn import_existing(&self, options: &ImportOptions) -> Result<String, Error>;
 
-    /// Announces a cluster on any cloud that exists already, and returns its uid; otherwise like
+    /// Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
     /// [`Clusters::import_existing`].
     ///
-    /// Mirrors `POST /v1/spectroclusters/generic/import`.
+    /// Calls `POST /v1/spectroclusters/generic/import`.
     #[post("/v1/spectroclusters/generic/import", answer = "uid")]
     pub async fn import_generic(&self, options: &ImportOptions) -> Result<String, Error>;
 }
 
 #[calls(noun = "cluster", part = "cluster_import")]
 impl ClusterHandle {
-    /// What to apply to a cluster (`kubectl apply -f`) that is to be imported: YAML with secrets in it.
+    /// Gets the manifest that imports the cluster. Apply it with `kubectl apply -f`. The YAML contains secrets.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/import/manifest`.
+    /// Calls `GET /v1/spectroclusters/{uid}/import/manifest`.
     #[get("/v1/spectroclusters/{uid}/import/manifest")]
     pub async fn import_manifest(&self) -> Result<Bytes, Error>;
 
-    /// Has Palette manage an imported cluster that it only watched.
+    /// Upgrades a read-only imported cluster to full management by Palette.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
     #[patch("/v1/spectroclusters/{uid}/import/upgrade")]
     pub async fn manage_imported(&self) -> Result<(), Error>;
 }

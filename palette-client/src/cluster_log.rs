@@ -1,4 +1,4 @@
-//! Logs of a cluster's nodes and pods, collected on demand.
+//! On-demand collection of a cluster's node and pod logs.
 
 use bytes::Bytes;
 use sdk_transport::{
@@ -8,71 +8,71 @@ use sdk_transport::{
 
 use crate::{Client, ClusterHandle, Metadata, feature::observe};
 
-/// Whose logs are collected. Mirrors `v1ClusterLogFetcherRequest.mode`.
+/// The kind of logs to collect. Mirrors `v1ClusterLogFetcherRequest.mode`.
 #[open_enum]
 pub enum LogMode {
-    /// Those of the cluster.
+    /// Collect cluster logs.
     Cluster = "cluster",
-    /// Those of applications.
+    /// Collect application logs.
     App = "app",
 }
 
-/// Which logs to collect. Mirrors `v1ClusterLogFetcherRequest`.
+/// Options for collecting a cluster's logs. Mirrors `v1ClusterLogFetcherRequest`.
 #[options]
 pub struct LogOptions {
-    /// How far back, in minutes.
+    /// How far back to collect logs, in minutes.
     pub duration: Option<i64>,
-    /// The labels of the pods; all if there are none.
+    /// Label selectors for the pods to collect logs from. Empty means all pods.
     #[wire("k8s/labelSelector")]
     pub labels: Vec<String>,
-    /// The namespaces; all if there are none.
+    /// The namespaces to collect logs from. Empty means all namespaces.
     #[wire("k8s/namespaces")]
     pub namespaces: Vec<String>,
-    /// Whose logs. By default the cluster's.
+    /// Whether to collect cluster or application logs. Default: cluster logs.
     pub mode: Option<LogMode>,
-    /// The most lines of each log.
+    /// Maximum number of lines to collect from each log.
     #[wire("noOfLines")]
     pub lines: Option<i64>,
-    /// The nodes' own logs, by their paths.
+    /// The paths of log files to collect from the nodes.
     #[wire("node/logs")]
     pub node_logs: Vec<String>,
 }
 
-/// Logs that were asked for. Mirrors `v1ClusterLogFetcher`.
+/// A request to collect a cluster's logs. Mirrors `v1ClusterLogFetcher`.
 #[model(key = "metadata/uid")]
 pub struct LogRequest {
-    /// Name and uid.
+    /// The log request's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What was collected.
+    /// The cluster and the collected log file.
     pub spec: LogRequestSpec,
-    /// Where it is.
+    /// The current status of the log request.
     pub status: LogRequestStatus,
 }
 
-/// What logs were collected. Mirrors `v1ClusterLogFetcherSpec`.
+/// The cluster and log file of a log collection request. Mirrors `v1ClusterLogFetcherSpec`.
 #[model]
 pub struct LogRequestSpec {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// The file.
+    /// The collected log file.
     #[wire("log")]
     pub file: String,
 }
 
-/// Where a collection of logs is. Mirrors `v1ClusterLogFetcherStatus`.
+/// The status of a log collection request. Mirrors `v1ClusterLogFetcherStatus`.
 #[model]
 pub struct LogRequestStatus {
-    /// Where it is; a free word.
+    /// The state of the log request, as a free-form string from Palette.
     pub state: String,
 }
 
 #[calls(noun = "log")]
 impl ClusterHandle {
-    /// Collects logs, waits for them and returns them as an archive.
+    /// Collects the cluster's logs and returns them as an archive. Waits until the collection has finished.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState), [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState) if the collection fails. [`Timeout`](crate::ErrorKind::Timeout)
+    /// if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it is cancelled.
     pub async fn logs(&self, options: &LogOptions, wait: &WaitOptions) -> Result<Bytes, Error> {
         let request = self.request_logs(options).await?;
         let poll = || async {
@@ -88,9 +88,9 @@ impl ClusterHandle {
         self.client.download_logs(&found.metadata.uid).await
     }
 
-    /// Has logs collected and returns the request's uid.
+    /// Starts collecting logs and returns the request UID.
     ///
-    /// Mirrors `POST /v1/spectroclusters/{uid}/features/logFetcher`.
+    /// Calls `POST /v1/spectroclusters/{uid}/features/logFetcher`.
     #[post(
         "/v1/spectroclusters/{uid}/features/logFetcher",
         called = "request",
@@ -98,9 +98,9 @@ impl ClusterHandle {
     )]
     pub async fn request_logs(&self, options: &LogOptions) -> Result<String, Error>;
 
-    /// Logs that were asked for: where their collection is.
+    /// Gets the status of a log collection request.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/features/logFetcher`.
+    /// Calls `GET /v1/spectroclusters/{uid}/features/logFetcher`.
     #[get("/v1/spectroclusters/{uid}/features/logFetcher", called = "get")]
     pub async fn log_request(
         &self,
@@ -110,9 +110,9 @@ impl ClusterHandle {
 
 #[calls(noun = "log", part = "log_download")]
 impl Client {
-    /// Collected logs as an archive, by the uid of their [`LogRequest`].
+    /// Downloads collected logs as an archive. Pass the UID of the [`LogRequest`].
     ///
-    /// Mirrors `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
+    /// Calls `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
     #[get(
         "/v1/spectroclusters/features/logFetcher/{uid}/download",
         called = "download"

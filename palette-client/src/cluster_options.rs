@@ -1,4 +1,4 @@
-//! What a cluster is made of, as the caller gives it.
+//! Options for creating a cluster, changing its profiles and listing clusters.
 
 use std::collections::BTreeMap;
 
@@ -12,93 +12,111 @@ use crate::{
     metadata::labels_from_tags,
 };
 
-/// A cluster as it is to be. Mirrors `v1SpectroMaasClusterEntity`.
+/// The configuration of a new MAAS cluster.
+///
+/// A cluster needs a cloud account, a MAAS DNS domain, an infrastructure profile and a control plane pool. Pass the
+/// options to [`Clusters::validate`](crate::Clusters::validate) or [`Clusters::create`](crate::Clusters::create).
+///
+/// Mirrors `v1SpectroMaasClusterEntity`.
+///
+/// ```
+/// # mod palette_maas { pub use palette_client as palette; }
+/// use palette_maas::palette::{ClusterOptions, NodePoolOptions, ProfileOptions};
+///
+/// # let (account_uid, profile_uid) = ("6650d1cb0e5a3e2f4b7f0a10", "6650d1cb0e5a3e2f4b7f0a11");
+/// let options = ClusterOptions::new("edge-lab", account_uid, "maas.example.com")
+///     .profiles([ProfileOptions::new(profile_uid)])
+///     .node_pools([
+///         NodePoolOptions::control_plane_pool("control-plane", 3, "default").min_cpu(4),
+///         NodePoolOptions::worker_pool("workers", 2, "default"),
+///     ]);
+/// ```
 #[options(new = false)]
 pub struct ClusterOptions {
-    /// The name; unique in its project.
+    /// The name of the cluster. Must be unique within its project.
     #[wire("metadata/name")]
     pub name: String,
-    /// Labels; the console shows them as tags: `env` with the value `prod` as `env:prod`, one with the value
-    /// `spectro__tag` as its name alone.
+    /// The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the tag
+    /// `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// Annotations.
+    /// The annotations of the cluster.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// The cloud account.
+    /// The UID of the cloud account to use.
     #[of(CloudAccount)]
     #[wire("spec/cloudAccountUid")]
     pub cloud_account_uid: String,
-    /// The profiles: one for the infrastructure, and add-ons.
+    /// The cluster profiles: one infrastructure profile and any add-on profiles.
     #[wire("spec/profiles")]
     pub profiles: Vec<ProfileOptions>,
-    /// The node pools; one of them is the control plane.
+    /// The node pools. One of them must be the control plane pool.
     #[wire("spec/machinepoolconfig")]
     pub node_pools: Vec<NodePoolOptions>,
-    /// The DNS domain in MAAS; it cannot be changed later.
+    /// The MAAS DNS domain. Cannot be changed after the cluster is created.
     #[wire("spec/cloudConfig/domain")]
     pub domain: String,
-    /// NTP servers in place of the image's.
+    /// NTP servers that override those in the OS image.
     #[wire("spec/cloudConfig/ntpServers")]
     pub ntp_servers: Vec<String>,
-    /// SSH keys of the user `spectro`.
+    /// The SSH public keys to install for the `spectro` user on each node.
     #[wire("spec/cloudConfig/sshKeys")]
     pub ssh_keys: Vec<String>,
-    /// Whether nodes have fixed addresses; then every pool needs a network.
+    /// Whether nodes get static IP addresses. If true, every node pool needs a `network`.
     #[wire("spec/cloudConfig/staticIp")]
     pub static_ip: bool,
-    /// Whether the nodes are made hosts of LXD machines.
+    /// Whether to set up the nodes as hosts for LXD virtual machines.
     #[wire("spec/cloudConfig/enableLxdVm")]
     pub enable_lxd_vm: bool,
-    /// A cluster template in place of profiles; it makes the time zone mandatory.
+    /// The UID of a cluster template to use instead of `profiles`. Requires `timezone`.
     #[wire("spec/clusterTemplate/uid")]
     pub template_uid: Option<String>,
-    /// Who manages it. By default `PureManage`.
+    /// How Palette manages the cluster. Default: `PureManage`.
     #[wire("spec/clusterType")]
     pub cluster_type: Option<ClusterType>,
-    /// When and what to back up.
+    /// The schedule and content of backups.
     #[wire("spec/policies/backupPolicy")]
     pub backup_policy: Option<BackupPolicy>,
-    /// When to scan.
+    /// The schedule of compliance scans.
     #[wire("spec/policies/scanPolicy")]
     pub scan_policy: Option<ScanPolicy>,
-    /// When the nodes' operating system is patched.
+    /// The OS patching schedule for the nodes.
     #[wire("spec/clusterConfig/machineManagementConfig/osPatchConfig")]
     pub os_patch_policy: Option<OsPatchPolicy>,
-    /// How long a control-plane node may be unready before it is replaced, e.g. `10m`.
+    /// How long a control plane node can be `NotReady` before it is replaced, such as `10m`.
     #[wire("spec/clusterConfig/controlPlaneHealthCheckTimeout")]
     pub control_plane_health_check_timeout: Option<String>,
-    /// Whether worker pools are updated at the same time. By default one after the other.
+    /// Whether to update worker pools in parallel. Default: one pool at a time.
     #[wire("spec/clusterConfig/updateWorkerPoolsInParallel")]
     pub update_worker_pools_in_parallel: Option<bool>,
-    /// The time zone, e.g. `Europe/Berlin`.
+    /// The time zone, such as `Europe/Berlin`.
     #[wire("spec/clusterConfig/timezone")]
     pub timezone: Option<String>,
-    /// Whether Palette leaves the cluster alone.
+    /// Whether Palette's management of the cluster is paused.
     #[wire("spec/clusterConfig/lifecycleConfig/pause")]
     pub pause: Option<bool>,
-    /// A free text about the cluster.
+    /// Free-form text to store with the cluster.
     #[wire("spec/clusterConfig/clusterMetaAttribute")]
     pub meta_attribute: Option<String>,
-    /// Where it stands.
+    /// The geographic location of the cluster.
     #[wire("spec/clusterConfig/location")]
     pub location: Option<Location>,
-    /// Whether virtual clusters may run on it.
+    /// The settings for hosting virtual clusters on this cluster.
     #[wire("spec/clusterConfig/hostClusterConfig")]
     pub host_cluster: Option<HostClusterOptions>,
-    /// OpenShift or HyperShift.
+    /// The OpenShift or HyperShift settings.
     #[wire("spec/clusterConfig/hyperShiftConfig")]
     pub hyper_shift: Option<HyperShiftOptions>,
-    /// Limits of namespaces.
+    /// The resource quotas for namespaces.
     #[wire("spec/clusterConfig/resources/namespaces")]
     pub namespaces: Vec<NamespaceOptions>,
-    /// Role bindings.
+    /// The Kubernetes role bindings to create on the cluster.
     #[wire("spec/clusterConfig/resources/rbacs")]
     pub rbacs: Vec<RbacOptions>,
 }
 
 impl ClusterOptions {
-    /// A cluster of this name from this cloud account, in this DNS domain.
+    /// Creates options for a cluster with the given name, cloud account and MAAS DNS domain.
     pub fn new(
         name: impl Into<String>,
         cloud_account_uid: impl Into<String>,
@@ -110,7 +128,7 @@ impl ClusterOptions {
             .domain(domain)
     }
 
-    /// Tags as the console shows them: `key:value`, or `key` alone. They are added to the labels.
+    /// Adds tags, written as `key:value` or `key`, to the cluster's labels.
     #[must_use]
     pub fn tags(mut self, tags: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         self.labels.extend(labels_from_tags(tags));
@@ -118,19 +136,19 @@ impl ClusterOptions {
     }
 }
 
-/// Where a cluster stands. Mirrors `v1ClusterLocation`.
+/// The geographic location of a cluster. Mirrors `v1ClusterLocation`.
 #[options]
 pub struct Location {
-    /// The country's code.
+    /// The country code.
     #[wire("countryCode")]
     pub country_code: Option<String>,
-    /// The country's name.
+    /// The country name.
     #[wire("countryName")]
     pub country_name: Option<String>,
-    /// The region's code.
+    /// The region code.
     #[wire("regionCode")]
     pub region_code: Option<String>,
-    /// The region's name.
+    /// The region name.
     #[wire("regionName")]
     pub region_name: Option<String>,
     /// The latitude, in degrees.
@@ -141,161 +159,161 @@ pub struct Location {
     pub longitude: Option<f64>,
 }
 
-/// How virtual clusters are reached. Mirrors `v1HostClusterEndpoint.type`.
+/// How virtual clusters are exposed on their host cluster. Mirrors `v1HostClusterEndpoint.type`.
 #[open_enum]
 pub enum HostEndpointType {
-    /// Through an ingress.
+    /// Exposed through an ingress.
     Ingress = "Ingress",
-    /// Through a load balancer.
+    /// Exposed through a load balancer.
     LoadBalancer = "LoadBalancer",
 }
 
-/// Whether virtual clusters may run on a cluster, and how they are reached. Mirrors `v1HostClusterConfig`.
+/// The settings for hosting virtual clusters on a cluster. Mirrors `v1HostClusterConfig`.
 #[options]
 pub struct HostClusterOptions {
-    /// Whether they may.
+    /// Whether the cluster can host virtual clusters.
     #[wire("isHostCluster")]
     pub enabled: bool,
-    /// How they are reached.
+    /// How virtual clusters are exposed: through an ingress or a load balancer.
     #[wire("clusterEndpoint/type")]
     pub endpoint_type: Option<HostEndpointType>,
-    /// The ingress's host.
+    /// The ingress hostname.
     #[wire("clusterEndpoint/config/ingressConfig/host")]
     pub ingress_host: Option<String>,
-    /// The ingress's port.
+    /// The ingress port.
     #[wire("clusterEndpoint/config/ingressConfig/port")]
     pub ingress_port: Option<u32>,
-    /// The load balancer's external addresses.
+    /// The external IP addresses of the load balancer.
     #[wire("clusterEndpoint/config/loadBalancerConfig/externalIPs")]
     pub external_ips: Vec<String>,
-    /// The load balancer's traffic policy.
+    /// The external traffic policy of the load balancer.
     #[wire("clusterEndpoint/config/loadBalancerConfig/externalTrafficPolicy")]
     pub external_traffic_policy: Option<String>,
-    /// The networks (CIDR) that may reach the load balancer.
+    /// The source CIDRs that are allowed to reach the load balancer.
     #[wire("clusterEndpoint/config/loadBalancerConfig/loadBalancerSourceRanges")]
     pub source_ranges: Vec<String>,
 }
 
-/// The part in a HyperShift installation. Mirrors `v1ClusterDeploymentType`.
+/// The role of a cluster in a HyperShift deployment. Mirrors `v1ClusterDeploymentType`.
 #[open_enum]
 pub enum DeploymentType {
-    /// Hosts control planes.
+    /// The cluster hosts the control planes of other clusters.
     HyperShift = "hypershift",
-    /// Has its control plane hosted.
+    /// The cluster's control plane is hosted on another cluster.
     OpenShift = "openshift",
 }
 
-/// OpenShift or HyperShift. Mirrors `v1HyperShiftConfig`.
+/// The OpenShift or HyperShift settings of a cluster. Mirrors `v1HyperShiftConfig`.
 #[options]
 pub struct HyperShiftOptions {
-    /// The part.
+    /// The cluster's role: a HyperShift host or a hosted OpenShift cluster.
     #[wire("clusterDeploymentType")]
     pub deployment_type: Option<DeploymentType>,
-    /// The cluster that hosts the control plane; required for `openshift`.
+    /// The UID of the cluster that hosts the control plane. Required for `openshift`.
     #[of(Cluster)]
     #[wire("hostClusterUid")]
     pub host_cluster_uid: Option<String>,
 }
 
-/// The limits of a namespace. Mirrors `v1ClusterNamespaceResourceInputEntity`.
+/// The resource quota for a namespace. Mirrors `v1ClusterNamespaceResourceInputEntity`.
 #[options]
 pub struct NamespaceOptions {
-    /// The name, or a pattern.
+    /// The namespace name, or a regular expression if `is_regex` is set.
     #[wire("metadata/name")]
     pub name: String,
     /// Whether the name is a regular expression.
     #[wire("spec/isRegex")]
     pub is_regex: bool,
-    /// The most CPU cores.
+    /// Maximum number of CPU cores.
     #[wire("spec/resourceAllocation/cpuCores")]
     pub cpu_cores: Option<f64>,
-    /// The most memory, in MiB.
+    /// Maximum memory, in MiB.
     #[wire("spec/resourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
-    /// The most GPUs; -1 means no limit.
+    /// Maximum number of GPUs. -1 means no limit.
     #[wire("spec/resourceAllocation/gpuConfig/limit")]
     pub gpu_limit: Option<i32>,
 }
 
-/// Role bindings. Mirrors `v1ClusterRbacInputEntity`.
+/// A named set of Kubernetes role bindings. Mirrors `v1ClusterRbacInputEntity`.
 #[options]
 pub struct RbacOptions {
-    /// The name.
+    /// The name of the set of role bindings.
     #[wire("metadata/name")]
     pub name: Option<String>,
-    /// The bindings.
+    /// The role bindings in the set.
     #[wire("spec/bindings")]
     pub bindings: Vec<RoleBindingOptions>,
 }
 
-/// How far a binding reaches. Mirrors `v1ClusterRbacBinding.type`.
+/// The kind of a Kubernetes role binding. Mirrors `v1ClusterRbacBinding.type`.
 #[open_enum]
 pub enum BindingType {
-    /// One namespace.
+    /// Grants the role within one namespace.
     RoleBinding = "RoleBinding",
-    /// The cluster.
+    /// Grants the role across the whole cluster.
     ClusterRoleBinding = "ClusterRoleBinding",
 }
 
-/// The kind of a role. Mirrors `v1ClusterRoleRef.kind`.
+/// The kind of a Kubernetes role. Mirrors `v1ClusterRoleRef.kind`.
 #[open_enum]
 pub enum RoleKind {
-    /// Of a namespace.
+    /// A namespaced role.
     Role = "Role",
-    /// Of the cluster.
+    /// A cluster-wide role.
     ClusterRole = "ClusterRole",
 }
 
-/// Who gets a role. Mirrors `v1ClusterRbacSubjects.type`.
+/// The kind of subject in a Kubernetes role binding. Mirrors `v1ClusterRbacSubjects.type`.
 #[open_enum]
 pub enum SubjectType {
-    /// A user.
+    /// A Kubernetes user.
     User = "User",
-    /// A group.
+    /// A Kubernetes group.
     Group = "Group",
-    /// A service account.
+    /// A Kubernetes service account.
     ServiceAccount = "ServiceAccount",
 }
 
-/// Who gets which role. Mirrors `v1ClusterRbacBinding`.
+/// A Kubernetes role binding, which grants a role to subjects. Mirrors `v1ClusterRbacBinding`.
 #[options]
 pub struct RoleBindingOptions {
-    /// How far it reaches.
+    /// The kind of binding: `RoleBinding` or `ClusterRoleBinding`.
     #[wire("type")]
     pub kind: Option<BindingType>,
-    /// The namespace.
+    /// The namespace that a `RoleBinding` applies to.
     pub namespace: Option<String>,
-    /// The role's kind.
+    /// The kind of role: `Role` or `ClusterRole`.
     #[wire("role/kind")]
     pub role_kind: Option<RoleKind>,
     /// The role's name.
     #[wire("role/name")]
     pub role_name: Option<String>,
-    /// Who gets it.
+    /// The users, groups and service accounts that are granted the role.
     pub subjects: Vec<SubjectOptions>,
 }
 
-/// Who gets a role. Mirrors `v1ClusterRbacSubjects`.
+/// A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`.
 #[options]
 pub struct SubjectOptions {
-    /// Its kind.
+    /// The kind of subject: user, group or service account.
     #[wire("type")]
     pub kind: Option<SubjectType>,
-    /// Its name.
+    /// The name of the user, group or service account.
     pub name: Option<String>,
-    /// Its namespace.
+    /// The namespace of the service account.
     pub namespace: Option<String>,
 }
 
-/// A change of a cluster's profiles. Mirrors `v1SpectroClusterProfiles`.
+/// A change to the profiles attached to a cluster. Mirrors `v1SpectroClusterProfiles`.
 #[options(new = false, finish = at_least_one)]
 pub struct ProfilesOptions {
-    /// The profiles. Required.
+    /// The profiles to attach or update. Required.
     pub profiles: Vec<ProfileOptions>,
-    /// When the change is carried out. By default at once.
+    /// When to apply the change. Default: immediately.
     #[wire("spcApplySettings/actionType")]
     pub apply: Option<ApplyAction>,
-    /// Whether the notification of this update is closed. By default not.
+    /// Whether to mark the notification for this update as resolved. Default: false.
     #[wire("?resolveNotification")]
     pub resolve_notification: Option<bool>,
 }
@@ -315,28 +333,28 @@ pub(crate) fn at_least_one(
 }
 
 impl ProfilesOptions {
-    /// This profile.
+    /// Creates options that contain a single profile.
     pub fn new(profile: ProfileOptions) -> Self {
         Self::default().profiles([profile])
     }
 }
 
-/// Which clusters to list; all conditions must hold. Mirrors `v1SearchFilterSummarySpec`.
+/// A filter for listing clusters. A cluster must match every field that you set. Mirrors `v1SearchFilterSummarySpec`.
 #[options(filter, finish = search)]
 pub struct ClusterFilter {
-    /// Exactly this name.
+    /// Only results with exactly this name.
     #[wire("filter/name")]
     pub name: Option<String>,
-    /// A part of the name.
+    /// Only results whose name contains this text.
     #[wire("filter/nameContains")]
     pub name_contains: Option<String>,
-    /// The cloud, e.g. `maas`.
+    /// Only clusters of this cloud type, such as `maas`.
     #[wire("filter/cloud")]
     pub cloud: Option<String>,
-    /// Deleted clusters instead of the others.
+    /// Whether to list deleted clusters instead of existing ones.
     #[wire("filter/deleted")]
     pub deleted: Option<bool>,
-    /// Virtual clusters, which run inside others, instead of the others.
+    /// Whether to list virtual clusters instead of regular ones.
     #[wire("filter/nested")]
     pub nested: Option<bool>,
 }

@@ -1,4 +1,4 @@
-//! Clusters at a glance, as dashboards show them.
+//! Cluster summaries, as shown on the Palette dashboard.
 
 use jiff::Timestamp;
 use sdk_transport::definition::{model, open_enum};
@@ -9,364 +9,366 @@ use crate::{
     Upgrade,
 };
 
-/// A cluster at a glance. Mirrors `v1SpectroClusterUidSummary`.
+/// A dashboard overview of a cluster. Mirrors `v1SpectroClusterUidSummary`.
 #[model(
     key = "metadata/uid",
     names(crate::Cluster),
     also(state = "status/state")
 )]
 pub struct ClusterOverview {
-    /// Name, uid, labels.
+    /// The cluster's metadata, including its name, UID and labels.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster.
     pub spec: ClusterOverviewSpec,
-    /// How it is.
+    /// The current status of the cluster.
     pub status: ClusterOverviewStatus,
 }
 
 impl ClusterOverview {
-    /// Whether it is running and healthy.
+    /// Returns whether the cluster is both running and healthy.
     pub fn is_running_and_healthy(&self) -> bool {
         self.status.state == Some(ClusterState::Running)
             && self.status.health.as_ref().is_some_and(Health::is_healthy)
     }
 }
 
-/// What a cluster consists of. Mirrors the `spec` of `v1SpectroClusterUidSummary`.
+/// The cloud configuration, cloud account and profiles in a cluster overview. Mirrors the `spec` of
+/// `v1SpectroClusterUidSummary`.
 #[model]
 pub struct ClusterOverviewSpec {
-    /// Cloud and node pools.
+    /// A summary of the cloud configuration and node pools.
     pub cloud_config: Option<CloudConfigSummary>,
-    /// The cloud account.
+    /// The cloud account that the cluster uses.
     #[wire("cloudaccount")]
     pub cloud_account: Option<Reference>,
-    /// The attached profiles.
+    /// The profiles attached to the cluster.
     #[wire("clusterProfileTemplates")]
     pub profiles: Vec<ProfileSummary>,
-    /// The architectures of its nodes.
+    /// The CPU architectures of the cluster's nodes.
     #[wire("archTypes")]
     pub architectures: Vec<Architecture>,
-    /// The infrastructure's profile.
+    /// The infrastructure profile of the cluster.
     #[wire("clusterProfileTemplate")]
     pub profile: Option<ProfileSummary>,
 }
 
-/// Cloud and node pools of a cluster. Mirrors `v1CloudConfigMeta`.
+/// A summary of a cluster's cloud configuration and node pools. Mirrors `v1CloudConfigMeta`.
 #[model(names(crate::CloudConfig))]
 pub struct CloudConfigSummary {
-    /// The cloud configuration's uid.
+    /// The UID of the cloud configuration.
     pub uid: String,
-    /// The cloud.
+    /// The cloud type, such as `maas`.
     pub cloud_type: String,
-    /// The node pools.
+    /// The node pools of the cluster.
     #[wire("machinePools")]
     pub node_pools: Vec<NodePoolSummary>,
-    /// The node pools that other clusters lend.
+    /// The hybrid node pools, whose nodes are provided by other clusters.
     #[wire("hybridMachinePools")]
     pub hybrid_node_pools: Vec<NodePoolSummary>,
 }
 
-/// A node pool at a glance. Mirrors `v1MachinePoolMeta`.
+/// A summary of a node pool. Mirrors `v1MachinePoolMeta`.
 #[model]
 pub struct NodePoolSummary {
-    /// Whether its nodes are the control plane.
+    /// Whether this is the control plane pool.
     pub is_control_plane: bool,
-    /// The nodes that it is to have.
+    /// The desired number of nodes.
     pub size: u32,
-    /// The healthy ones.
+    /// The number of healthy nodes.
     pub healthy: u32,
-    /// Those in maintenance.
+    /// The number of nodes in maintenance mode.
     pub maintenance_mode: u32,
     /// The pool's labels.
     pub labels: Vec<String>,
-    /// The cloud, e.g. `maas` or `all`.
+    /// The cloud type, such as `maas` or `all`.
     pub cloud_type: String,
-    /// The profile of its nodes, if it has one of its own.
+    /// The pool's own infrastructure profile, if it has one.
     #[wire("infraProfileTemplate")]
     pub infra_profile: Option<ProfileSummary>,
 }
 
-/// A profile of a cluster at a glance. Mirrors `v1ClusterProfileTemplateMeta`.
+/// A summary of a profile that is attached to a cluster. Mirrors `v1ClusterProfileTemplateMeta`.
 #[model(names(crate::ClusterProfile))]
 pub struct ProfileSummary {
-    /// The uid.
+    /// The UID of the profile.
     pub uid: String,
-    /// The name.
+    /// The name of the profile.
     pub name: String,
-    /// What it is for.
+    /// The profile type, such as `cluster`, `infra` or `add-on`.
     #[wire("type")]
     pub kind: String,
-    /// Counts the changes.
+    /// A revision counter that increases when the profile changes.
     pub version: i32,
-    /// The packs.
+    /// The packs in the profile.
     pub packs: Vec<crate::Pack>,
-    /// The cloud, e.g. `maas` or `all`.
+    /// The cloud type, such as `maas` or `all`.
     pub cloud_type: String,
-    /// Whom it belongs to.
+    /// The scope that owns the profile, such as `project`, `tenant` or `system`.
     pub scope: String,
 }
 
-/// How a cluster is, with its health. Mirrors `v1SpectroClusterUidStatusSummary`.
+/// The status and health in a cluster overview. Mirrors `v1SpectroClusterUidStatusSummary`.
 #[model]
 pub struct ClusterOverviewStatus {
-    /// Where it is.
+    /// The lifecycle state of the cluster.
     pub state: Option<ClusterState>,
-    /// How it feels; absent while it is being provisioned.
+    /// The health of the cluster. Absent while the cluster is being provisioned.
     pub health: Option<Health>,
-    /// Versions and kubeconfigs.
+    /// The Kubernetes version and the availability of kubeconfigs.
     pub kube_meta: Option<KubeMeta>,
-    /// The steps of its provisioning.
+    /// The conditions that track the cluster's provisioning.
     pub conditions: Vec<Condition>,
-    /// The state of each pack.
+    /// The installation status of each pack.
     pub packs: Vec<PackStatus>,
-    /// Where its API server is.
+    /// The endpoints of the cluster's Kubernetes API server.
     pub api_endpoints: Vec<ApiEndpoint>,
-    /// Whether an update waits for approval.
+    /// Shows whether an update is waiting for approval.
     pub notifications: Option<PendingNotifications>,
-    /// When its creation was aborted.
+    /// When the cluster's creation was aborted, if it was.
     pub abort_timestamp: Option<Timestamp>,
-    /// Services of its add-ons.
+    /// The services that the cluster's add-ons expose.
     pub add_on_services: Vec<AddOnService>,
-    /// How far its import is.
+    /// The import status, for an imported cluster.
     #[wire("clusterImport")]
     pub import_status: Option<ClusterImport>,
-    /// What it has cost.
+    /// The accumulated cost of the cluster.
     pub cost: Option<ResourceCost>,
-    /// Whether it follows FIPS.
+    /// The FIPS compliance of the cluster.
     pub fips: Option<ClusterFips>,
-    /// What it costs per hour.
+    /// The hourly cost of the cluster.
     pub hourly_rate: Option<ResourceCost>,
-    /// Where it stands.
+    /// The geographic location of the cluster.
     pub location: Option<ClusterCoordinates>,
-    /// What it uses.
+    /// The CPU and memory usage of the cluster.
     pub metrics: Option<ClusterMetrics>,
-    /// Addresses of its services.
+    /// The load balancer services that the cluster exposes.
     pub services: Vec<LoadBalancerService>,
-    /// Whether a change of profiles waits to be carried out.
+    /// Shows whether a profile change is waiting to be applied.
     pub spc_apply: Option<ApplyStatus>,
-    /// Past upgrades.
+    /// The upgrade history of the cluster.
     pub upgrades: Vec<Upgrade>,
-    /// Virtual clusters on it, or the cluster that it runs on.
+    /// The virtual clusters on this cluster or, for a virtual cluster, its host cluster.
     #[wire("virtual")]
     pub virtual_clusters: Option<VirtualClusters>,
-    /// The workspaces that it belongs to.
+    /// The workspaces that the cluster belongs to.
     pub workspaces: Vec<Reference>,
 }
 
-/// Versions and kubeconfigs. Mirrors `v1KubeMeta`.
+/// The Kubernetes version of a cluster and the availability of its kubeconfigs. Mirrors `v1KubeMeta`.
 #[model]
 pub struct KubeMeta {
-    /// The version of Kubernetes.
+    /// The Kubernetes version.
     pub kubernetes_version: String,
-    /// Whether the administrator's kubeconfig can be read.
+    /// Whether the admin kubeconfig is available.
     pub has_kube_config: bool,
-    /// Whether the users' kubeconfig can be read.
+    /// Whether the client (user) kubeconfig is available.
     pub has_kube_config_client: bool,
-    /// Whether there is a manifest.
+    /// Whether a manifest is available for the cluster.
     pub has_manifest: bool,
 }
 
-/// A cluster in a list. Mirrors `v1SpectroClusterSummary`.
+/// A summary of a cluster, as returned by list calls. Mirrors `v1SpectroClusterSummary`.
 #[model(
     key = "metadata/uid",
     names(crate::Cluster),
     also(state = "status/state")
 )]
 pub struct ClusterSummary {
-    /// Name, uid, labels.
+    /// The cluster's metadata, including its name, UID and labels.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster.
     #[wire("specSummary")]
     pub spec: ClusterSummarySpec,
-    /// How it is.
+    /// The current status of the cluster.
     pub status: ClusterSummaryStatus,
 }
 
-/// What a listed cluster consists of. Mirrors the `specSummary` of `v1SpectroClusterSummary`.
+/// The cloud configuration, project and profiles in a cluster summary. Mirrors the `specSummary` of
+/// `v1SpectroClusterSummary`.
 #[model]
 pub struct ClusterSummarySpec {
-    /// Cloud and node pools.
+    /// A summary of the cloud configuration and node pools.
     pub cloud_config: Option<CloudConfigSummary>,
-    /// The cloud account.
+    /// The cloud account that the cluster uses.
     pub cloud_account_meta: Option<Reference>,
-    /// The project.
+    /// The project that contains the cluster.
     pub project_meta: Option<Reference>,
-    /// The attached profiles.
+    /// The profiles attached to the cluster.
     #[wire("clusterProfileTemplates")]
     pub profiles: Vec<ProfileSummary>,
-    /// The architectures of its nodes.
+    /// The CPU architectures of the cluster's nodes.
     #[wire("archTypes")]
     pub architectures: Vec<Architecture>,
-    /// Settings.
+    /// The cluster's time zone and cluster group.
     #[wire("clusterConfig")]
     pub settings: Option<ClusterSettingsSummary>,
-    /// The infrastructure's profile.
+    /// The infrastructure profile of the cluster.
     #[wire("clusterProfileTemplate")]
     pub profile: Option<ProfileSummary>,
 }
 
-/// How a listed cluster is. Mirrors the `status` of `v1SpectroClusterSummary`.
+/// The status and health in a cluster summary. Mirrors the `status` of `v1SpectroClusterSummary`.
 #[model]
 pub struct ClusterSummaryStatus {
-    /// Where it is.
+    /// The lifecycle state of the cluster.
     pub state: Option<ClusterState>,
-    /// How it feels.
+    /// The health of the cluster.
     pub health: Option<Health>,
-    /// Whether a repave waits for approval.
+    /// The repave status, which shows whether a repave is waiting for approval.
     pub repave: Option<RepaveSummary>,
-    /// Whether an update waits for approval.
+    /// Shows whether an update is waiting for approval.
     pub notifications: Option<PendingNotifications>,
-    /// How far its import is.
+    /// The import status, for an imported cluster.
     #[wire("clusterImport")]
     pub import_status: Option<ClusterImport>,
-    /// What it has cost.
+    /// The accumulated cost of the cluster.
     pub cost: Option<ResourceCost>,
-    /// Whether it follows FIPS.
+    /// The FIPS compliance of the cluster.
     pub fips: Option<ClusterFips>,
-    /// What it costs per hour.
+    /// The hourly cost of the cluster.
     pub hourly_rate: Option<ResourceCost>,
-    /// Where it stands.
+    /// The geographic location of the cluster.
     pub location: Option<ClusterCoordinates>,
-    /// What it uses.
+    /// The CPU and memory usage of the cluster.
     pub metrics: Option<ClusterMetrics>,
-    /// Virtual clusters on it, or the cluster that it runs on.
+    /// The virtual clusters on this cluster or, for a virtual cluster, its host cluster.
     #[wire("virtual")]
     pub virtual_clusters: Option<VirtualClusters>,
 }
 
-/// Settings of a listed cluster. Mirrors `v1ClusterConfigResponse`.
+/// The time zone and cluster group in a cluster summary. Mirrors `v1ClusterConfigResponse`.
 #[model]
 pub struct ClusterSettingsSummary {
-    /// The cluster group that it belongs to.
+    /// The cluster group that the cluster belongs to.
     #[wire("hostClusterConfig")]
     pub host_cluster: Option<HostClusterSummary>,
-    /// The time zone, e.g. `Europe/Berlin`.
+    /// The time zone, such as `Europe/Berlin`.
     pub timezone: String,
 }
 
-/// The cluster group of a listed cluster. Mirrors `v1HostClusterConfigResponse`.
+/// The cluster group in a cluster summary. Mirrors `v1HostClusterConfigResponse`.
 #[model]
 pub struct HostClusterSummary {
-    /// The cluster group.
+    /// The cluster group that the cluster belongs to.
     pub cluster_group: Option<Reference>,
 }
 
-/// Where a listed cluster stands. Mirrors `v1ClusterMetaSpecLocation`.
+/// The geographic location in a cluster summary. Mirrors `v1ClusterMetaSpecLocation`.
 #[model]
 pub struct ClusterCoordinates {
     /// Latitude and longitude, in degrees.
     pub coordinates: Vec<f64>,
-    /// The country's code.
+    /// The country code.
     pub country_code: String,
-    /// The country's name.
+    /// The country name.
     pub country_name: String,
-    /// The region's code.
+    /// The region code.
     pub region_code: String,
-    /// The region's name.
+    /// The region name.
     pub region_name: String,
 }
 
-/// How far the import of a cluster is. Mirrors `v1ClusterImport`.
+/// The import status of a cluster. Mirrors `v1ClusterImport`.
 #[model]
 pub struct ClusterImport {
-    /// The command or the address that imports it.
+    /// The command or URL that imports the cluster.
     pub import_link: String,
-    /// Whether it existed before Palette.
+    /// Whether the cluster was created outside Palette.
     pub is_brownfield: bool,
-    /// Where it is; a free word.
+    /// The state of the import, as a free-form string from Palette.
     pub state: String,
 }
 
-/// Whether a cluster follows FIPS. Mirrors `v1ClusterFips`.
+/// The FIPS compliance of a cluster or profile. Mirrors `v1ClusterFips`.
 #[model]
 pub struct ClusterFips {
-    /// The mode.
+    /// The level of FIPS compliance.
     pub mode: Option<FipsMode>,
 }
 
-/// How far something follows FIPS. Mirrors `v1ClusterFipsMode`.
+/// A level of FIPS compliance. Mirrors `v1ClusterFipsMode`.
 #[open_enum]
 pub enum FipsMode {
-    /// In every part.
+    /// All components are FIPS-compliant.
     Full = "full",
-    /// Not at all.
+    /// No components are FIPS-compliant.
     None = "none",
-    /// In some parts.
+    /// Some components are FIPS-compliant.
     Partial = "partial",
-    /// Not known.
+    /// The FIPS compliance is unknown.
     Unknown = "unknown",
 }
 
-/// What a cluster uses. Mirrors `v1SpectroClusterMetrics`.
+/// The CPU and memory usage of a cluster. Mirrors `v1SpectroClusterMetrics`.
 #[model]
 pub struct ClusterMetrics {
-    /// CPU.
+    /// The CPU usage.
     pub cpu: Option<ResourceMetrics>,
-    /// Memory.
+    /// The memory usage.
     pub memory: Option<ResourceMetrics>,
 }
 
-/// What is used of one resource. Mirrors `v1ComputeMetrics`.
+/// Usage metrics for one resource, such as CPU or memory. Mirrors `v1ComputeMetrics`.
 #[model]
 pub struct ResourceMetrics {
-    /// When it was last measured.
+    /// When the metrics were last updated.
     pub last_updated_time: Option<Timestamp>,
-    /// The limit.
+    /// The total of the resource limits.
     pub limit: f64,
-    /// What is asked for.
+    /// The total of the resource requests.
     pub request: f64,
-    /// What there is.
+    /// The total capacity.
     pub total: f64,
-    /// The unit.
+    /// The unit of the values.
     pub unit: String,
-    /// What is used.
+    /// The amount in use.
     pub usage: f64,
 }
 
-/// What something costs. Mirrors `v1ResourceCost`.
+/// The cost of a resource. Mirrors `v1ResourceCost`.
 #[model]
 pub struct ResourceCost {
-    /// What the cloud costs.
+    /// The cloud infrastructure cost.
     pub cloud: Option<CloudCost>,
-    /// All together, per hour.
+    /// The total cost, per hour.
     pub total: f64,
 }
 
-/// What the cloud costs. Mirrors `v1CloudCost`.
+/// A cloud infrastructure cost, split into compute and storage. Mirrors `v1CloudCost`.
 #[model]
 pub struct CloudCost {
-    /// Machines, per hour.
+    /// The compute cost, per hour.
     pub compute: f64,
-    /// Disks, per hour.
+    /// The storage cost, per hour.
     pub storage: f64,
-    /// All together, per hour.
+    /// The total cost, per hour.
     pub total: f64,
 }
 
-/// Virtual clusters on a cluster, or the cluster that a virtual one runs on. Mirrors `v1Virtual`.
+/// The virtual clusters on a host cluster, or the host of a virtual cluster. Mirrors `v1Virtual`.
 #[model]
 pub struct VirtualClusters {
-    /// The applications.
+    /// The application deployments on the virtual cluster.
     pub app_deployments: Vec<Reference>,
-    /// The cluster group.
+    /// The cluster group that the cluster belongs to.
     pub cluster_group: Option<Reference>,
-    /// The cluster that it runs on.
+    /// The host cluster, if this is a virtual cluster.
     pub host_cluster: Option<Reference>,
-    /// Whether it is paused.
+    /// Shows whether the virtual cluster is running or paused.
     pub lifecycle_status: Option<LifecycleStatus>,
-    /// Where it is; a free word.
+    /// The state of the virtual cluster, as a free-form string from Palette.
     pub state: String,
-    /// The virtual clusters.
+    /// The virtual clusters that run on this cluster.
     pub virtual_clusters: Vec<Reference>,
 }
 
-/// Whether a virtual cluster is paused. Mirrors `v1LifecycleStatus`.
+/// The pause status of a virtual cluster. Mirrors `v1LifecycleStatus`.
 #[model]
 pub struct LifecycleStatus {
-    /// A sentence.
+    /// A human-readable message with details.
     #[wire("msg")]
     pub message: String,
-    /// Where it is: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`.
+    /// The lifecycle state: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`.
     #[wire("status")]
     pub state: String,
 }

@@ -1,4 +1,4 @@
-//! What belongs to a cluster, read and changed through its handle.
+//! Access to a cluster's node pools, nodes and metadata through its handle.
 
 use std::collections::BTreeMap;
 
@@ -9,23 +9,24 @@ use sdk_transport::{
 
 use crate::{ClusterHandle, ClusterOverview, Machine, MachineFilter, labels_from_tags};
 
-/// What to change of a cluster.
+/// The description, tags or labels to set on a cluster.
 #[options]
 pub struct ClusterUpdate {
-    /// Free text.
+    /// A description of the cluster.
     pub description: Option<String>,
-    /// All tags: `key:value`, or `key` alone.
+    /// The complete list of tags, each written as `key:value` or `key`.
     pub tags: Option<Vec<String>>,
-    /// The same as labels.
+    /// The complete set of labels. An alternative to `tags`.
     pub labels: Option<BTreeMap<String, String>>,
 }
 
 #[calls(noun = "cluster", part = "parts")]
 impl ClusterHandle {
-    /// Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+    /// Lists the cluster's node pools, including the control plane pool. The list is empty while Palette is still
+    /// preparing the cluster.
     ///
     /// # Errors
-    /// As [`ClusterHandle::get`].
+    /// The same errors as [`ClusterHandle::get`].
     pub async fn node_pools(&self) -> Result<Vec<crate::NodePool>, Error> {
         match self.get().await?.cloud_config_uid() {
             Some(config) => self.client.cloud_config(config).node_pools().await,
@@ -33,10 +34,11 @@ impl ClusterHandle {
         }
     }
 
-    /// The machines of all its node pools. Nothing while the cluster is being prepared.
+    /// Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
+    /// cluster.
     ///
     /// # Errors
-    /// As [`ClusterHandle::get`].
+    /// The same errors as [`ClusterHandle::get`].
     pub async fn nodes(&self) -> Result<List<Machine>, Error> {
         let cluster = self.get().await?;
         let Some(config) = cluster.cloud_config_uid() else {
@@ -52,10 +54,11 @@ impl ClusterHandle {
         Ok(List::new(nodes, Vec::new()))
     }
 
-    /// Changes what people read of the cluster, and leaves the rest as it is. What it consists of is changed by the driver's `apply`.
+    /// Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
+    /// `apply`.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) for labels beside tags, which are the same, and as any call.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if both `labels` and `tags` are set.
     pub async fn update(&self, options: &ClusterUpdate) -> Result<(), Error> {
         let mut metadata = self.metadata().await?;
         let tags = options.tags.as_deref().map(labels_from_tags);
@@ -76,10 +79,10 @@ impl ClusterHandle {
         self.update_metadata(&metadata).await
     }
 
-    /// Waits until the cluster can be used: [`ClusterHandle::wait_running_and_healthy`] under the name that machines have for it.
+    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`].
     ///
     /// # Errors
-    /// As [`ClusterHandle::wait_running_and_healthy`].
+    /// The same errors as [`ClusterHandle::wait_running_and_healthy`].
     pub async fn wait_ready(&self, options: &WaitOptions) -> Result<ClusterOverview, Error> {
         self.wait_running_and_healthy(options).await
     }

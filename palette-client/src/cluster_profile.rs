@@ -1,4 +1,4 @@
-//! Cluster profiles: what runs on a cluster, from the operating system upwards.
+//! Cluster profiles, which define a cluster's software stack from the OS to the add-ons.
 
 use std::collections::BTreeMap;
 
@@ -16,221 +16,221 @@ use crate::{
     VariableOptions,
 };
 
-/// What a profile is for. Mirrors `v1ProfileType`.
+/// The type of a cluster profile. Mirrors `v1ProfileType`.
 #[open_enum]
 pub enum ProfileType {
-    /// A whole cluster.
+    /// A full profile, with infrastructure layers and add-ons.
     Cluster = "cluster",
-    /// The layers below the add-ons.
+    /// An infrastructure profile, with the OS, Kubernetes, network and storage layers.
     Infra = "infra",
-    /// Add-ons.
+    /// An add-on profile.
     AddOn = "add-on",
-    /// Palette's own.
+    /// A profile that Palette itself uses.
     System = "system",
 }
 
-/// A cluster profile of one version. Mirrors `v1ClusterProfile`.
+/// One version of a cluster profile, the stack of packs that Palette installs on a cluster. Mirrors `v1ClusterProfile`.
 #[model(key = "metadata/uid", also(version = "spec/version"))]
 pub struct ClusterProfile {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The cluster profile's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster profile.
     pub spec: ClusterProfileSpec,
-    /// Where it is in use.
+    /// The profile's status, including the clusters that use it.
     pub status: ClusterProfileStatus,
 }
 
-/// What a profile consists of. Mirrors `v1ClusterProfileSpec`.
+/// The specification of a profile. Mirrors `v1ClusterProfileSpec`.
 #[model]
 pub struct ClusterProfileSpec {
-    /// The profile's version, e.g. `1.2.0`.
+    /// The profile's version, such as `1.2.0`.
     pub version: String,
     /// All versions of the profile.
     pub versions: Vec<ClusterProfileVersion>,
-    /// What clusters get.
+    /// The published content, which clusters use.
     pub published: Option<ClusterProfileTemplate>,
-    /// What is being edited.
+    /// The unpublished draft.
     pub draft: Option<ClusterProfileTemplate>,
 }
 
-/// A version of a profile and its uid. Mirrors `v1ClusterProfileVersion`.
+/// The version number and UID of one profile version. Mirrors `v1ClusterProfileVersion`.
 #[model]
 pub struct ClusterProfileVersion {
-    /// The uid of the profile in that version.
+    /// The UID of this version of the profile.
     pub uid: String,
-    /// The version.
+    /// The profile version, such as `1.2.0`.
     pub version: String,
 }
 
-/// The packs of a profile. Mirrors `v1ClusterProfileTemplate`.
+/// The content of a cluster profile: its type and its packs. Mirrors `v1ClusterProfileTemplate`.
 #[model]
 pub struct ClusterProfileTemplate {
-    /// The uid.
+    /// The UID of the profile.
     pub uid: String,
-    /// The name.
+    /// The name of the profile.
     pub name: String,
-    /// The cloud, e.g. `maas` or `all`.
+    /// The cloud type, such as `maas` or `all`.
     pub cloud_type: String,
-    /// What it is for.
+    /// The profile type, such as `cluster`, `infra` or `add-on`.
     #[wire("type")]
     pub kind: Option<ProfileType>,
-    /// The packs, from the lowest layer upwards.
+    /// The packs in the profile, ordered from the lowest layer to the highest.
     pub packs: Vec<Pack>,
     /// The profile's version.
     pub profile_version: String,
-    /// Counts the changes.
+    /// A revision counter that increases when the profile changes.
     pub version: i32,
-    /// What the copy belongs to.
+    /// The resource that this copy of the profile belongs to.
     pub related_object: Option<Reference>,
-    /// The registries of its packs.
+    /// The registries that provide the profile's packs.
     pub pack_server_refs: Vec<Reference>,
-    /// What opens the registries.
+    /// The secret for accessing the pack registries.
     pub pack_server_secret: Option<Secret>,
 }
 
-/// Where a profile is in use. Mirrors `v1ClusterProfileStatus`.
+/// The status of a cluster profile, including where it is used. Mirrors `v1ClusterProfileStatus`.
 #[model]
 pub struct ClusterProfileStatus {
-    /// Whether it is published.
+    /// Whether the profile is published.
     pub is_published: bool,
-    /// Whether its values hold macros of the user.
+    /// Whether the pack values contain user-defined macros.
     pub has_user_macros: bool,
-    /// The clusters that use it.
+    /// The clusters that use the cluster profile.
     pub in_use_clusters: Vec<Reference>,
-    /// The uids of the clusters that use it.
+    /// The UIDs of the clusters that use the profile.
     pub in_use_cluster_uids: Vec<String>,
-    /// Whether it follows FIPS.
+    /// The FIPS compliance of the cluster profile.
     pub fips: Option<ClusterFips>,
-    /// The cluster templates that use it.
+    /// The cluster templates that use the cluster profile.
     pub in_use_cluster_templates: Vec<Reference>,
-    /// How its packs are.
+    /// The number of deleted, deprecated and disabled packs in the profile.
     pub pack: Option<ProfilePacks>,
 }
 
-/// How many packs of a profile are past their time. Mirrors `v1ClusterProfilePackSummary`.
+/// The number of deleted, deprecated and disabled packs in a profile. Mirrors `v1ClusterProfilePackSummary`.
 #[model]
 pub struct ProfilePacks {
-    /// Packs that were deleted from their registry.
+    /// The number of packs that were deleted from their registry.
     pub deleted: f64,
-    /// Packs that are deprecated.
+    /// The number of deprecated packs.
     pub deprecated: f64,
-    /// Packs that are disabled.
+    /// The number of disabled packs.
     pub disabled: f64,
 }
 
-/// A profile in a list. Mirrors `v1ClusterProfileSummary`.
+/// A summary of a profile, as returned by list calls. Mirrors `v1ClusterProfileSummary`.
 #[model(
     key = "metadata/uid",
     names(ClusterProfile),
     also(version = "spec/version")
 )]
 pub struct ClusterProfileSummary {
-    /// Name and uid.
+    /// The cluster profile's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster profile.
     #[wire("specSummary")]
     pub spec: ClusterProfileSpec,
-    /// Where it is in use.
+    /// The profile's status, including the clusters that use it.
     pub status: ClusterProfileStatus,
 }
 
-/// Which profiles to list. Mirrors `v1ClusterProfileFilterSpec`.
+/// A filter for listing cluster profiles. Mirrors `v1ClusterProfileFilterSpec`.
 #[options(filter)]
 pub struct ClusterProfileFilter {
-    /// Exactly this name.
+    /// Only results with exactly this name.
     #[wire("filter/profileName/eq")]
     pub name: Option<String>,
-    /// A part of the name.
+    /// Only results whose name contains this text.
     #[wire("filter/profileName/contains")]
     pub name_contains: Option<String>,
-    /// Exactly this version.
+    /// Only profiles with exactly this version.
     #[wire("filter/version/eq")]
     pub version: Option<String>,
-    /// The clouds, e.g. `maas`.
+    /// Only results for these cloud types, such as `maas`.
     #[wire("filter/environment")]
     pub clouds: Option<Vec<String>>,
-    /// What they are for.
+    /// Only profiles of these types.
     #[wire("filter/profileType")]
     pub kinds: Option<Vec<ProfileType>>,
-    /// With one of these tags.
+    /// Only results that have one of these tags.
     #[wire("filter/tags/eq")]
     pub tags: Option<Vec<String>>,
 }
 
-/// A profile on a cluster, with the cluster's own values. Mirrors `v1SpectroClusterProfileEntity`.
+/// A profile to attach to a cluster, with cluster-specific values. Mirrors `v1SpectroClusterProfileEntity`.
 #[options(new = false)]
 pub struct ProfileOptions {
-    /// The profile's uid.
+    /// The UID of the profile.
     #[of(ClusterProfile)]
     pub uid: String,
-    /// The uid of the attached profile that this one replaces: its former version. Without it an update adds the
-    /// profile a second time.
+    /// The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
+    /// second time.
     #[wire("replaceWithProfile")]
     pub replaces: Option<String>,
-    /// Packs whose values differ from the profile's.
+    /// The packs whose values override the profile's.
     #[wire("packValues")]
     pub packs: Vec<PackOptions>,
-    /// The profile's variables.
+    /// The values for the profile's variables.
     pub variables: Vec<Variable>,
 }
 
 impl ProfileOptions {
-    /// This profile, as it is.
+    /// Creates options that attach a profile without overriding any values.
     pub fn new(uid: impl Into<String>) -> Self {
         Self::default().uid(uid)
     }
 }
 
-/// A variable of a profile. Mirrors `v1SpectroClusterVariable`.
+/// The value of a profile variable on a cluster. Mirrors `v1SpectroClusterVariable`.
 #[options]
 pub struct Variable {
-    /// The name.
+    /// The name of the variable.
     pub name: String,
-    /// The value on this cluster.
+    /// The value of the variable on this cluster.
     pub value: Option<String>,
 }
 
-/// The format of a file.
+/// The file format for exporting or importing a profile.
 #[open_enum]
 pub enum FileFormat {
-    /// YAML.
+    /// The YAML format.
     Yaml = "yaml",
-    /// JSON.
+    /// The JSON format.
     Json = "json",
 }
 
-/// A cluster profile as it is to be. Mirrors `v1ClusterProfileEntity`.
+/// The desired configuration of a cluster profile. Mirrors `v1ClusterProfileEntity`.
 #[options(finish = check_version)]
 pub struct ClusterProfileOptions {
-    /// Annotations, among them `description`.
+    /// The annotations of the cluster profile. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the cluster profile. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name; unique together with the version.
+    /// The name of the profile. The combination of name and version must be unique.
     #[wire("metadata/name")]
     pub name: String,
-    /// The cloud, e.g. `maas`, or `all`.
+    /// The cloud type, such as `maas` or `all`.
     #[wire("spec/template/cloudType")]
     pub cloud_type: String,
-    /// The packs, from the lowest layer upwards.
+    /// The packs in the profile, ordered from the lowest layer to the highest.
     #[wire("spec/template/packs")]
     pub packs: Vec<ProfilePackOptions>,
-    /// What it is for. By default a whole cluster.
+    /// The profile type. Default: a full cluster profile.
     #[wire("spec/template/type")]
     pub kind: Option<ProfileType>,
-    /// The variables.
+    /// The variables of the profile.
     #[wire("spec/variables")]
     pub variables: Vec<VariableOptions>,
-    /// The version, e.g. `1.2.0`. By default `1.0.0`.
+    /// The profile version, such as `1.2.0`. Default: `1.0.0`.
     #[wire("spec/version")]
     pub version: Option<String>,
-    /// Whether clusters can have it at once.
+    /// Whether to publish the profile immediately so that clusters can use it.
     #[wire("?publish")]
     pub publish: Option<bool>,
 }
@@ -256,214 +256,215 @@ fn is_semantic(version: &str) -> bool {
     numbers.split('.').count() == 3 && numbers.split('.').all(is_number)
 }
 
-/// A pack of a new profile. Either its uid says which one, or registry, name and tag do. Mirrors `v1PackManifestEntity`.
+/// A pack in a new profile. Identify it either by UID or by registry, name and tag. Mirrors `v1PackManifestEntity`.
 #[options]
 pub struct ProfilePackOptions {
-    /// The layer that it fills.
+    /// The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
     pub layer: Option<String>,
-    /// The manifests.
+    /// The Kubernetes manifests attached to the pack.
     pub manifests: Vec<NewManifestOptions>,
-    /// The name, e.g. `kubernetes`.
+    /// The name of the pack, such as `kubernetes`.
     pub name: String,
-    /// The registry's uid.
+    /// The UID of the registry.
     #[wire("registryUid")]
     pub registry_uid: Option<String>,
-    /// The version's tag, which may move, e.g. `1.30.x`.
+    /// The version tag, such as `1.30.x`. A tag can point to newer versions over time.
     pub tag: Option<String>,
-    /// Where it comes from.
+    /// The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
     #[wire("type")]
     pub kind: Option<PackType>,
-    /// The uid in its registry.
+    /// The UID of the pack in its registry.
     #[wire("uid")]
     pub pack_uid: Option<String>,
-    /// The values, in YAML. By default those of the registry.
+    /// The pack's values, as YAML. Default: the values from the registry.
     pub values: Option<String>,
 }
 
-/// A manifest of a new pack. Mirrors `v1ManifestInputEntity`.
+/// A Kubernetes manifest to attach to a new pack. Mirrors `v1ManifestInputEntity`.
 #[options]
 pub struct NewManifestOptions {
-    /// The content, in YAML.
+    /// The manifest content, as YAML.
     pub content: String,
-    /// The name.
+    /// The name of the manifest.
     pub name: String,
 }
 
-/// A cluster profile as it is to be. Packs that are left out are removed; a published profile gets a draft. Mirrors `v1ClusterProfileUpdateEntity`.
+/// The desired configuration of a cluster profile. Packs that you omit are removed. Updating a published profile
+/// creates a draft. Mirrors `v1ClusterProfileUpdateEntity`.
 #[options]
 pub struct UpdateClusterProfile {
-    /// Annotations, among them `description`.
+    /// The annotations of the cluster profile. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the cluster profile. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the cluster profile.
     #[wire("metadata/name")]
     pub name: String,
-    /// The packs, from the lowest layer upwards.
+    /// The packs in the profile, ordered from the lowest layer to the highest.
     #[wire("spec/template/packs")]
     pub packs: Vec<PackUpdateOptions>,
-    /// What it is for.
+    /// The profile type, such as `cluster`, `infra` or `add-on`.
     #[wire("spec/template/type")]
     pub kind: Option<ProfileType>,
-    /// The version, e.g. `1.2.0`.
+    /// The version of the cluster profile, such as `1.2.0`.
     #[wire("spec/version")]
     pub version: Option<String>,
 }
 
-/// Name, labels, annotations and version of a profile. Mirrors `v1ProfileMetaEntity`.
+/// The name, labels, annotations and version of a profile. Mirrors `v1ProfileMetaEntity`.
 #[options]
 pub struct ClusterProfileMetadataOptions {
-    /// Annotations, among them `description`.
+    /// The annotations of the profile. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the profile. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the profile.
     #[wire("metadata/name")]
     pub name: String,
-    /// The version, e.g. `1.2.0`.
+    /// The version of the profile, such as `1.2.0`.
     #[wire("spec/version")]
     pub version: Option<String>,
 }
 
-/// The copy of a profile. Mirrors `v1ClusterProfileCloneMetaInputEntity`.
+/// Options for cloning a cluster profile. Mirrors `v1ClusterProfileCloneMetaInputEntity`.
 #[options(finish = check_version)]
 pub struct CopyProfileOptions {
-    /// The name.
+    /// The name of the new profile.
     pub name: String,
-    /// The project that gets it. By default the one of the call.
+    /// The UID of the project to clone the profile into. Default: the client's project.
     #[wire("target/projectUid")]
     pub project_uid: Option<String>,
-    /// Whom it is to belong to. By default a project.
+    /// The scope that owns the new profile. Default: project.
     #[wire("target/scope")]
     pub scope: Scope,
-    /// The version. By default that of the original.
+    /// The version of the new profile. Default: the version of the original.
     pub version: Option<String>,
 }
 
-/// Whom something belongs to. Mirrors `v1Scope`.
+/// The scope that a resource or role belongs to. Mirrors `v1Scope`.
 #[open_enum]
 pub enum Scope {
-    /// To Palette itself.
+    /// The whole Palette installation.
     System = "system",
-    /// To the tenant.
+    /// The tenant, across all of its projects.
     Tenant = "tenant",
-    /// To a project.
+    /// A single project.
     #[default]
     Project = "project",
-    /// To single resources.
+    /// Individual resources.
     Resource = "resource",
 }
 
-/// The name of a profile in one version. Mirrors `v1ClusterProfileMetadata`.
+/// The name, UID and version of a cluster profile. Mirrors `v1ClusterProfileMetadata`.
 #[model(key = "metadata/uid", names(ClusterProfile))]
 pub struct ProfileName {
-    /// Name and uid.
+    /// The profile's metadata, including its name and UID.
     pub metadata: Reference,
-    /// Which version, and for which cloud.
+    /// The version and cloud type of the profile.
     pub spec: ProfileNameSpec,
 }
 
-/// Which version of a profile, and for which cloud. Mirrors `v1ClusterProfileMetadata.spec`.
+/// The version and cloud type of a profile. Mirrors `v1ClusterProfileMetadata.spec`.
 #[model]
 pub struct ProfileNameSpec {
-    /// The cloud, e.g. `maas` or `all`.
+    /// The cloud type, such as `maas` or `all`.
     pub cloud_type: String,
-    /// The version.
+    /// The version of the profile.
     pub version: String,
 }
 
-/// A manifest of a pack. Mirrors `v1ManifestEntity`.
+/// A Kubernetes manifest that is attached to a pack. Mirrors `v1ManifestEntity`.
 #[model(key = "metadata/uid")]
 pub struct Manifest {
-    /// Name and uid.
+    /// The manifest's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the manifest.
     pub spec: ManifestSpec,
 }
 
-/// What a manifest holds. Mirrors `v1ManifestSpec`.
+/// The draft and published content of a manifest. Mirrors `v1ManifestSpec`.
 #[model]
 pub struct ManifestSpec {
-    /// What is being edited.
+    /// The unpublished draft.
     pub draft: Option<ManifestContent>,
-    /// What clusters get.
+    /// The published content, which clusters use.
     pub published: Option<ManifestContent>,
 }
 
 /// The content of a manifest. Mirrors `v1ManifestData`.
 #[model]
 pub struct ManifestContent {
-    /// The content, in YAML.
+    /// The manifest content, as YAML.
     pub content: String,
-    /// The digest.
+    /// The digest of the manifest content.
     pub digest: String,
 }
 
-/// What became of a deletion of several things. Mirrors `v1BulkDeleteResponse`.
+/// The result of a bulk deletion. Mirrors `v1BulkDeleteResponse`.
 #[model]
 pub struct BulkDeletion {
-    /// How many were deleted.
+    /// The number of resources that were deleted.
     pub deleted_count: i32,
-    /// Those that were not, and why.
+    /// The resources that could not be deleted, with the reasons.
     pub failures: Vec<DeletionFailure>,
-    /// Whether it succeeded.
+    /// Whether the deletion succeeded.
     pub is_succeeded: bool,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
 }
 
-/// Something that was not deleted. Mirrors `v1BulkDeleteFailure`.
+/// A resource that a bulk deletion could not delete. Mirrors `v1BulkDeleteFailure`.
 #[model]
 pub struct DeletionFailure {
-    /// Why not.
+    /// The reason why the resource was not deleted.
     #[wire("errMsg")]
     pub message: String,
-    /// The name.
+    /// The name of the resource.
     pub name: String,
-    /// The uid.
+    /// The UID of the resource.
     pub uid: String,
 }
 
-/// Cluster profiles.
+/// Lists, creates, imports and deletes cluster profiles.
 #[calls(cluster_profiles, noun = "cluster_profile")]
 impl ClusterProfiles {
-    /// The profiles, page by page.
+    /// Lists the profiles that match the filter, one page at a time.
     ///
-    /// Mirrors `POST /v1/dashboard/clusterprofiles`.
+    /// Calls `POST /v1/dashboard/clusterprofiles`.
     #[post("/v1/dashboard/clusterprofiles", reading)]
     pub fn list(&self, filter: &ClusterProfileFilter) -> Pager<ClusterProfileSummary>;
 
-    /// One profile with its packs, by its uid or its name with its version: `infra@1.0.0`.
+    /// Gets a profile and its packs by UID, or by name and version such as `infra@1.0.0`.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/{uid}`.
+    /// Calls `GET /v1/clusterprofiles/{uid}`.
     #[get("/v1/clusterprofiles/{uid}")]
     pub async fn get(&self, #[of(ClusterProfile)] uid: &str) -> Result<ClusterProfile, Error>;
 
-    /// The names and versions of all profiles, which is all that a look-up needs.
+    /// Lists only the names, UIDs and versions of all profiles.
     ///
-    /// Mirrors `GET /v1/dashboard/clusterprofiles/metadata`.
+    /// Calls `GET /v1/dashboard/clusterprofiles/metadata`.
     #[get("/v1/dashboard/clusterprofiles/metadata")]
     pub async fn names(&self) -> Result<List<ProfileName>, Error>;
 
-    /// Asks whether a new profile may have this name and version.
+    /// Checks whether a name and version are available for a new profile.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/validate/name`.
+    /// Calls `GET /v1/clusterprofiles/validate/name`.
     #[get("/v1/clusterprofiles/validate/name")]
     pub async fn validate_name(&self, name: &str, version: Option<&str>) -> Result<(), Error>;
 
-    /// Creates a profile and returns its uid. Clusters can have it once it is published.
+    /// Creates a profile and returns its UID. Clusters can use the profile after it is published.
     ///
-    /// Mirrors `POST /v1/clusterprofiles`.
+    /// Calls `POST /v1/clusterprofiles`.
     #[post("/v1/clusterprofiles", answer = "uid")]
     pub async fn create(&self, options: &ClusterProfileOptions) -> Result<String, Error>;
 
-    /// Creates a profile of what [`ClusterProfileHandle::export`] wrote, and returns its uid.
+    /// Imports a profile from a file and returns its UID. Use [`ClusterProfileHandle::export`] to create the file.
     ///
-    /// Mirrors `POST /v1/clusterprofiles/import/file`.
+    /// Calls `POST /v1/clusterprofiles/import/file`.
     #[post("/v1/clusterprofiles/import/file", files, answer = "uid")]
     pub async fn import_file(
         &self,
@@ -472,27 +473,28 @@ impl ClusterProfiles {
         #[wire("?publish")] publish: Option<bool>,
     ) -> Result<String, Error>;
 
-    /// Checks the content of an exported file and answers it as it would be imported.
+    /// Validates an exported profile and returns it as it would be imported.
     ///
-    /// Mirrors `POST /v1/clusterprofiles/import/validate`.
+    /// Calls `POST /v1/clusterprofiles/import/validate`.
     #[post("/v1/clusterprofiles/import/validate", reading)]
     pub async fn validate_import(&self, #[wire("")] profile: &Value) -> Result<Value, Error>;
 
-    /// Deletes several profiles. Those that clusters use stay, and are named.
+    /// Deletes several profiles. Profiles that clusters still use are kept and listed in the result.
     ///
-    /// Mirrors `DELETE /v1/clusterprofiles/bulk`.
+    /// Calls `DELETE /v1/clusterprofiles/bulk`.
     #[delete("/v1/clusterprofiles/bulk", body = "")]
     pub async fn delete_many(
         &self,
         #[of(ClusterProfile)] uids: &[String],
     ) -> Result<BulkDeletion, Error>;
 
-    /// The profile with exactly this name and, if given, this version; without one, any version of it.
+    /// Finds a profile by exact name and, optionally, version. Without a version, returns any version of the profile.
     ///
-    /// A list shows one version of a profile and names the others, so that the version's own uid is taken from there.
+    /// A list entry shows one version and references the others, so this call resolves the UID of the requested
+    /// version.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a cluster profile with this name.
     pub async fn find(&self, name: &str, version: Option<&str>) -> Result<ClusterProfile, Error> {
         let filter = ClusterProfileFilter::default().name(name);
         let found = self.list(&filter).collect_all().await?.complete()?;
@@ -510,7 +512,7 @@ impl ClusterProfiles {
 }
 
 impl ClusterProfileSummary {
-    /// The uid of the profile in this version.
+    /// Returns the UID of the given version of this profile.
     pub fn uid_of(&self, version: &str) -> Option<&str> {
         let mut versions = self.versions();
         versions.find_map(|(uid, other)| (other == version).then_some(uid))
@@ -524,7 +526,7 @@ impl ClusterProfileSummary {
     }
 }
 
-/// One cluster profile, by its uid.
+/// Operates on one cluster profile, identified by UID or as `name@version`.
 ///
 /// ```no_run
 /// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
@@ -537,87 +539,88 @@ impl ClusterProfileSummary {
 /// ```
 #[calls(cluster_profile(#[of(ClusterProfile)] uid), noun = "cluster_profile")]
 impl ClusterProfileHandle {
-    /// The profile with its packs.
+    /// Gets the profile, including its packs.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/{uid}`.
+    /// Calls `GET /v1/clusterprofiles/{uid}`.
     #[get("/v1/clusterprofiles/{uid}")]
     pub async fn get(&self) -> Result<ClusterProfile, Error>;
 
-    /// The profile as lists show it.
+    /// Gets a summary of the profile.
     ///
-    /// Mirrors `GET /v1/dashboard/clusterprofiles/{uid}`.
+    /// Calls `GET /v1/dashboard/clusterprofiles/{uid}`.
     #[get("/v1/dashboard/clusterprofiles/{uid}")]
     pub async fn summary(&self) -> Result<ClusterProfileSummary, Error>;
 
-    /// Replaces the profile's packs and version; see [`ClusterProfileHandle::publish`].
+    /// Replaces the profile's packs and version. Call [`ClusterProfileHandle::publish`] to make the changes available
+    /// to clusters.
     ///
-    /// Mirrors `PUT /v1/clusterprofiles/{uid}`.
+    /// Calls `PUT /v1/clusterprofiles/{uid}`.
     #[put("/v1/clusterprofiles/{uid}")]
     pub async fn update(&self, options: &UpdateClusterProfile) -> Result<(), Error>;
 
-    /// Replaces name, labels, annotations and version.
+    /// Replaces the profile's name, labels, annotations and version.
     ///
-    /// Mirrors `PATCH /v1/clusterprofiles/{uid}/metadata`.
+    /// Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
     #[patch("/v1/clusterprofiles/{uid}/metadata")]
     pub async fn update_metadata(
         &self,
         options: &ClusterProfileMetadataOptions,
     ) -> Result<(), Error>;
 
-    /// Publishes the draft: clusters that use the profile are notified of an update.
+    /// Publishes the profile's draft. Clusters that use the profile get an update notification.
     ///
-    /// Mirrors `PATCH /v1/clusterprofiles/{uid}/publish`.
+    /// Calls `PATCH /v1/clusterprofiles/{uid}/publish`.
     #[patch("/v1/clusterprofiles/{uid}/publish")]
     pub async fn publish(&self) -> Result<(), Error>;
 
     /// Deletes the profile.
     ///
-    /// Mirrors `DELETE /v1/clusterprofiles/{uid}`.
+    /// Calls `DELETE /v1/clusterprofiles/{uid}`.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) while clusters use it, and as any call.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if clusters still use the profile.
     #[delete("/v1/clusterprofiles/{uid}")]
     pub async fn delete(&self) -> Result<(), Error>;
 
-    /// Makes a copy and returns its uid.
+    /// Clones the profile and returns the UID of the copy.
     ///
-    /// Mirrors `POST /v1/clusterprofiles/{uid}/clone`.
+    /// Calls `POST /v1/clusterprofiles/{uid}/clone`.
     #[post("/v1/clusterprofiles/{uid}/clone", body = "metadata", answer = "uid")]
     pub async fn copy(&self, options: &CopyProfileOptions) -> Result<String, Error>;
 
-    /// The profile as a file, for [`ClusterProfiles::import_file`]. The server allows one in ten seconds.
+    /// Exports the profile as a file for [`ClusterProfiles::import_file`]. Palette allows one export every 10 seconds.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/{uid}/export`.
+    /// Calls `GET /v1/clusterprofiles/{uid}/export`.
     #[get("/v1/clusterprofiles/{uid}/export")]
     pub async fn export(&self, format: Option<FileFormat>) -> Result<Bytes, Error>;
 
-    /// The profile as an archive (`tar.gz`) of its packs. The server allows one in ten seconds.
+    /// Downloads the profile's packs as a `tar.gz` archive. Palette allows one download every 10 seconds.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/{uid}/spc/download`.
+    /// Calls `GET /v1/clusterprofiles/{uid}/spc/download`.
     #[get("/v1/clusterprofiles/{uid}/spc/download")]
     pub async fn download(&self) -> Result<Bytes, Error>;
 
-    /// The packs with their values.
+    /// Lists the profile's packs and their values.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/{uid}/packs`.
+    /// Calls `GET /v1/clusterprofiles/{uid}/packs`.
     #[get("/v1/clusterprofiles/{uid}/packs")]
     pub async fn packs(&self) -> Result<List<AttachedPack>, Error>;
 
-    /// Adds a pack to the draft and returns its uid.
+    /// Adds a pack to the draft and returns its UID.
     ///
-    /// Mirrors `POST /v1/clusterprofiles/{uid}/packs`.
+    /// Calls `POST /v1/clusterprofiles/{uid}/packs`.
     #[post("/v1/clusterprofiles/{uid}/packs", body = "pack", answer = "uid")]
     pub async fn add_pack(&self, options: &ProfilePackOptions) -> Result<String, Error>;
 
     /// Removes a pack from the draft.
     ///
-    /// Mirrors `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
+    /// Calls `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
     #[delete("/v1/clusterprofiles/{uid}/packs/{pack}")]
     pub async fn remove_pack(&self, pack: &str) -> Result<(), Error>;
 
-    /// The manifests of a pack.
+    /// Lists the manifests that are attached to a pack.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
+    /// Calls `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
     #[get("/v1/clusterprofiles/{uid}/packs/{pack}/manifests")]
     pub async fn manifests(&self, pack: &str) -> Result<List<Manifest>, Error>;
 }

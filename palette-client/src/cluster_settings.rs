@@ -1,4 +1,4 @@
-//! How a cluster is managed: what can be set when it is created, and later one by one.
+//! Cluster management settings, which you can set at creation or change individually later.
 
 use std::collections::BTreeMap;
 
@@ -14,82 +14,83 @@ use crate::{
     labels_from_tags,
 };
 
-/// How a cluster is managed. Mirrors `v1ClusterConfigEntity`.
+/// The management settings of a cluster, such as OS patching, time zone and role bindings. Mirrors
+/// `v1ClusterConfigEntity`.
 #[options]
 pub struct ClusterSettings {
-    /// A free text about the cluster.
+    /// Free-form text to store with the cluster.
     #[wire("clusterMetaAttribute")]
     pub meta_attribute: Option<String>,
-    /// How long a control-plane node may be unready before it is replaced, e.g. `10m`.
+    /// How long a control plane node can be `NotReady` before it is replaced, such as `10m`.
     #[wire("controlPlaneHealthCheckTimeout")]
     pub control_plane_health_check_timeout: Option<String>,
-    /// Whether virtual clusters may run on it.
+    /// The settings for hosting virtual clusters on this cluster.
     #[wire("hostClusterConfig")]
     pub host_cluster: Option<HostClusterOptions>,
-    /// OpenShift or HyperShift.
+    /// The OpenShift or HyperShift settings.
     #[wire("hyperShiftConfig")]
     pub hyper_shift: Option<HyperShiftOptions>,
-    /// Whether Palette leaves it alone.
+    /// Whether Palette's management of the cluster is paused.
     #[wire("lifecycleConfig/pause")]
     pub pause: Option<bool>,
-    /// Where it stands.
+    /// The geographic location of the cluster.
     pub location: Option<Location>,
-    /// When the nodes' operating system is patched.
+    /// The OS patching schedule for the nodes.
     #[wire("machineManagementConfig/osPatchConfig")]
     pub os_patch_policy: Option<OsPatchPolicy>,
-    /// Limits of namespaces.
+    /// The resource quotas for namespaces.
     #[wire("resources/namespaces")]
     pub namespaces: Vec<NamespaceOptions>,
-    /// The role bindings.
+    /// The Kubernetes role bindings.
     #[wire("resources/rbacs")]
     pub rbacs: Vec<RbacOptions>,
-    /// The time zone, e.g. `Europe/Berlin`.
+    /// The time zone, such as `Europe/Berlin`.
     pub timezone: Option<String>,
-    /// Whether worker pools are updated at the same time.
+    /// Whether worker pools are updated in parallel.
     #[wire("updateWorkerPoolsInParallel")]
     pub update_worker_pools_in_parallel: Option<bool>,
 }
 
-/// How a cluster is managed. Mirrors `v1ClusterConfig`.
+/// The management settings of a cluster, such as OS patching, time zone and role bindings. Mirrors `v1ClusterConfig`.
 #[model]
 pub struct ClusterConfig {
-    /// A free text about the cluster.
+    /// Free-form text to store with the cluster.
     #[wire("clusterMetaAttribute")]
     pub meta_attribute: String,
-    /// Its role bindings.
+    /// References to the cluster's role bindings.
     #[wire("clusterRbac")]
     pub rbacs: Vec<Reference>,
-    /// Its namespaces and role bindings.
+    /// References to the cluster's namespaces and role bindings.
     #[wire("clusterResources")]
     pub resources: Option<ClusterResources>,
-    /// How long a control-plane node may be unready before it is replaced, e.g. `10m`.
+    /// How long a control plane node can be `NotReady` before it is replaced, such as `10m`.
     pub control_plane_health_check_timeout: String,
-    /// Whether virtual clusters may run on it.
+    /// The settings for hosting virtual clusters on this cluster.
     #[wire("hostClusterConfig")]
     pub host_cluster: Option<HostClusterConfig>,
-    /// Whether nodes of other clusters are lent to it.
+    /// The settings for hybrid node pools, whose nodes are provided by other clusters.
     #[wire("hybridClusterConfig")]
     pub hybrid: Option<HybridConfig>,
-    /// OpenShift or HyperShift.
+    /// The OpenShift or HyperShift settings.
     #[wire("hyperShiftConfig")]
     pub hyper_shift: Option<HyperShift>,
-    /// Whether Palette leaves it alone.
+    /// Shows whether Palette's management of the cluster is paused.
     #[wire("lifecycleConfig")]
     pub lifecycle: Option<LifecycleConfig>,
-    /// When a node counts as failed.
+    /// The machine health check settings, which decide when a node is unhealthy.
     #[wire("machineHealthConfig")]
     pub machine_health: Option<MachineHealthConfig>,
-    /// How its machines are kept up to date.
+    /// The OS patching settings for the cluster's machines.
     #[wire("machineManagementConfig")]
     pub machine_management: Option<MachineManagement>,
-    /// The time zone, e.g. `Europe/Berlin`.
+    /// The time zone, such as `Europe/Berlin`.
     pub timezone: String,
-    /// Whether worker pools are updated at the same time.
+    /// Whether worker pools are updated in parallel.
     pub update_worker_pools_in_parallel: bool,
 }
 
 impl ClusterConfig {
-    /// When the nodes' operating system is patched.
+    /// Returns the OS patching schedule for the nodes, if one is set.
     pub fn os_patch_config(&self) -> Option<&OsPatchConfig> {
         self.machine_management.as_ref()?.os_patch_config.as_ref()
     }
@@ -98,161 +99,161 @@ impl ClusterConfig {
 /// The namespaces and role bindings of a cluster. Mirrors `v1ClusterResources`.
 #[model]
 pub struct ClusterResources {
-    /// The namespaces.
+    /// References to the cluster's namespaces.
     pub namespaces: Vec<Reference>,
-    /// The role bindings.
+    /// References to the cluster's role bindings.
     pub rbacs: Vec<Reference>,
 }
 
-/// Whether virtual clusters may run on a cluster. Mirrors `v1HostClusterConfig`.
+/// The settings for hosting virtual clusters on a cluster. Mirrors `v1HostClusterConfig`.
 #[model]
 pub struct HostClusterConfig {
-    /// How they are reached.
+    /// How virtual clusters are exposed: through an ingress or a load balancer.
     #[wire("clusterEndpoint")]
     pub endpoint: Option<HostClusterEndpoint>,
-    /// The cluster group.
+    /// The cluster group that the cluster belongs to.
     pub cluster_group: Option<Reference>,
-    /// The cluster that it runs on.
+    /// The host cluster, if this is a virtual cluster.
     pub host_cluster: Option<Reference>,
-    /// Whether they may.
+    /// Whether the cluster can host virtual clusters.
     pub is_host_cluster: bool,
 }
 
-/// How virtual clusters are reached. Mirrors `v1HostClusterEndpoint`.
+/// The endpoint that exposes virtual clusters. Mirrors `v1HostClusterEndpoint`.
 #[model]
 pub struct HostClusterEndpoint {
-    /// Where.
+    /// The ingress or load balancer settings.
     pub config: Option<HostClusterEndpointConfig>,
-    /// Through what.
+    /// The endpoint type: ingress or load balancer.
     #[wire("type")]
     pub kind: Option<HostEndpointType>,
 }
 
-/// Where virtual clusters are reached. Mirrors `v1HostClusterEndpointConfig`.
+/// The ingress or load balancer settings that expose virtual clusters. Mirrors `v1HostClusterEndpointConfig`.
 #[model]
 pub struct HostClusterEndpointConfig {
-    /// The ingress.
+    /// The ingress settings.
     #[wire("ingressConfig")]
     pub ingress: Option<Ingress>,
-    /// The load balancer.
+    /// The load balancer settings.
     #[wire("loadBalancerConfig")]
     pub load_balancer: Option<LoadBalancer>,
 }
 
-/// An ingress. Mirrors `v1IngressConfig`.
+/// An ingress that exposes virtual clusters. Mirrors `v1IngressConfig`.
 #[model]
 pub struct Ingress {
-    /// The host.
+    /// The ingress hostname.
     pub host: String,
-    /// The port.
+    /// The ingress port.
     pub port: u32,
 }
 
-/// A load balancer. Mirrors `v1LoadBalancerConfig`.
+/// A load balancer that exposes virtual clusters. Mirrors `v1LoadBalancerConfig`.
 #[model]
 pub struct LoadBalancer {
-    /// The external addresses.
+    /// The external IP addresses of the load balancer.
     #[wire("externalIPs")]
     pub external_ips: Vec<String>,
-    /// The traffic policy.
+    /// The external traffic policy of the load balancer.
     pub external_traffic_policy: String,
-    /// The networks (CIDR) that may reach it.
+    /// The source CIDRs that are allowed to reach the load balancer.
     #[wire("loadBalancerSourceRanges")]
     pub source_ranges: Vec<String>,
 }
 
-/// Whether nodes of other clusters are lent to a cluster. Mirrors `v1HybridClusterConfig`.
+/// The settings for hybrid node pools, whose nodes are provided by other clusters. Mirrors `v1HybridClusterConfig`.
 #[model]
 pub struct HybridConfig {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// Whether they are.
+    /// Whether hybrid node pools are enabled.
     #[wire("enable")]
     pub is_enabled: bool,
-    /// The clusters that lend it nodes.
+    /// The clusters that provide the hybrid node pools.
     pub hybrid_machine_pool_cluster_refs: Vec<HybridCluster>,
 }
 
-/// A cluster that lends nodes. Mirrors `v1HybridPoolClusterRef`.
+/// A cluster that provides a hybrid node pool. Mirrors `v1HybridPoolClusterRef`.
 #[model]
 pub struct HybridCluster {
-    /// The cloud, e.g. `maas` or `all`.
+    /// The cloud type, such as `maas` or `all`.
     pub cloud_type: String,
-    /// The uid.
+    /// The UID of the cluster.
     pub uid: String,
 }
 
-/// OpenShift or HyperShift. Mirrors `v1HyperShiftConfig`.
+/// The OpenShift or HyperShift settings of a cluster. Mirrors `v1HyperShiftConfig`.
 #[model]
 pub struct HyperShift {
-    /// The part.
+    /// The cluster's role: a HyperShift host or a hosted OpenShift cluster.
     #[wire("clusterDeploymentType")]
     pub deployment_type: Option<DeploymentType>,
-    /// The cluster that hosts the control plane.
+    /// The UID of the cluster that hosts the control plane.
     pub host_cluster_uid: String,
 }
 
-/// Whether Palette leaves a cluster alone. Mirrors `v1LifecycleConfig`.
+/// The pause setting of a cluster. Mirrors `v1LifecycleConfig`.
 #[model]
 pub struct LifecycleConfig {
-    /// Whether it does.
+    /// Whether Palette's management of the cluster is paused.
     #[wire("pause")]
     pub is_paused: bool,
 }
 
-/// When a node counts as failed. Mirrors `v1MachineHealthCheckConfig`.
+/// The machine health check settings, which decide when a node is unhealthy. Mirrors `v1MachineHealthCheckConfig`.
 #[model]
 pub struct MachineHealthConfig {
-    /// How many nodes may be unhealthy before none is replaced any more, e.g. `40%`.
+    /// Maximum number or percentage of unhealthy nodes, such as `40%`. Above this limit, no nodes are replaced.
     #[wire("healthCheckMaxUnhealthy")]
     pub max_unhealthy: String,
-    /// How long a node's network may take, e.g. `10m`.
+    /// How long a node's network can be unavailable before the node is unhealthy, such as `10m`.
     #[wire("networkReadyHealthCheckDuration")]
     pub network_ready_timeout: String,
-    /// How long a node may be unready, e.g. `10m`.
+    /// How long a node can be `NotReady` before it is unhealthy, such as `10m`.
     #[wire("nodeReadyHealthCheckDuration")]
     pub node_ready_timeout: String,
 }
 
-/// How machines are kept up to date. Mirrors `v1MachineManagementConfig`.
+/// The OS patching settings for a cluster's machines. Mirrors `v1MachineManagementConfig`.
 #[model]
 pub struct MachineManagement {
-    /// When the nodes' operating system is patched.
+    /// The OS patching schedule for the nodes.
     pub os_patch_config: Option<OsPatchConfig>,
 }
 
-/// When the nodes' operating system is patched. Mirrors `v1OsPatchConfig`.
+/// The OS patching schedule for the nodes. Mirrors `v1OsPatchConfig`.
 #[model]
 pub struct OsPatchConfig {
-    /// Once, after this time.
+    /// The time after which to run a one-time patch.
     #[wire("onDemandPatchAfter")]
     pub once_after: Option<Timestamp>,
-    /// When a node first boots.
+    /// Whether to patch a node when it first boots.
     #[wire("patchOnBoot")]
     pub on_boot: bool,
-    /// Whether nodes boot again if a patch asks for it.
+    /// Whether to reboot a node if a patch requires it.
     pub reboot_if_required: bool,
-    /// When, in cron's syntax.
+    /// The schedule, as a cron expression.
     pub schedule: String,
 }
 
-/// Where a cluster stands. Mirrors `v1ClusterLocation`.
+/// The geographic location of a cluster. Mirrors `v1ClusterLocation`.
 #[model]
 pub struct ClusterLocation {
-    /// The country's code.
+    /// The country code.
     pub country_code: String,
-    /// The country's name.
+    /// The country name.
     pub country_name: String,
-    /// The coordinates.
+    /// The latitude and longitude.
     #[wire("geoLoc")]
     pub coordinates: Option<Coordinates>,
-    /// The region's code.
+    /// The region code.
     pub region_code: String,
-    /// The region's name.
+    /// The region name.
     pub region_name: String,
 }
 
-/// Coordinates. Mirrors `v1GeolocationLatlong`.
+/// A geographic position, as latitude and longitude. Mirrors `v1GeolocationLatlong`.
 #[model]
 pub struct Coordinates {
     /// The latitude, in degrees.
@@ -261,37 +262,38 @@ pub struct Coordinates {
     pub longitude: f64,
 }
 
-/// Whether Palette's own components on a cluster are updated by themselves. Mirrors `v1ClusterUpgradeSettingsEntity.spectroComponents`.
+/// Whether Palette's own components on a cluster are upgraded automatically. Mirrors
+/// `v1ClusterUpgradeSettingsEntity.spectroComponents`.
 #[open_enum]
 pub enum ComponentUpgrades {
-    /// They stay as they are.
+    /// Automatic upgrades are paused.
     Locked = "lock",
-    /// They are updated.
+    /// Automatic upgrades are enabled.
     Unlocked = "unlock",
 }
 
-/// Name, labels and annotations of a cluster. Mirrors `v1ObjectMetaInputEntity`.
+/// The name, labels and annotations of a cluster. Mirrors `v1ObjectMetaInputEntity`.
 #[options]
 pub struct ClusterMetadataOptions {
-    /// All annotations, among them `description`. An empty map takes them away.
+    /// The complete set of annotations, including `description`. An empty map removes all annotations.
     pub annotations: Option<BTreeMap<String, String>>,
-    /// All labels; the console shows them as tags. An empty map takes them away.
+    /// The complete set of labels, which the Palette console shows as tags. An empty map removes all labels.
     pub labels: Option<BTreeMap<String, String>>,
-    /// The name.
+    /// The name of the cluster.
     pub name: String,
 }
 
 #[calls(noun = "cluster", part = "settings")]
 impl Clusters {
-    /// Whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+    /// Gets the default setting for automatic upgrades of Palette's components. Individual clusters can override it.
     ///
-    /// Mirrors `GET /v1/spectroclusters/upgrade/settings`.
+    /// Calls `GET /v1/spectroclusters/upgrade/settings`.
     #[get("/v1/spectroclusters/upgrade/settings", answer = "spectroComponents")]
     pub async fn default_component_upgrades(&self) -> Result<Option<ComponentUpgrades>, Error>;
 
-    /// Says whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+    /// Sets the default for automatic upgrades of Palette's components. Individual clusters can override it.
     ///
-    /// Mirrors `POST /v1/spectroclusters/upgrade/settings`.
+    /// Calls `POST /v1/spectroclusters/upgrade/settings`.
     #[post("/v1/spectroclusters/upgrade/settings", idempotent)]
     pub async fn set_default_component_upgrades(
         &self,
@@ -301,17 +303,14 @@ impl Clusters {
 
 #[calls(noun = "cluster", part = "cluster_settings")]
 impl ClusterHandle {
-    /// Changes name, labels and annotations. To change one of them see [`ClusterHandle::set_tags`] and
-    /// [`ClusterHandle::set_description`].
+    /// Updates the cluster's name, labels and annotations. To change only tags or the description, use
+    /// [`ClusterHandle::set_tags`] or [`ClusterHandle::set_description`].
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/metadata`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
     #[patch("/v1/spectroclusters/{uid}/metadata", body = "metadata")]
     pub async fn update_metadata(&self, options: &ClusterMetadataOptions) -> Result<(), Error>;
 
-    /// Makes these the cluster's tags: `key:value`, or `key` alone.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Replaces the cluster's tags. Write each tag as `key:value` or `key`.
     pub async fn set_tags(&self, tags: &[String]) -> Result<(), Error> {
         let mut metadata = self.metadata().await?;
         metadata.labels = Some(labels_from_tags(tags));
@@ -319,9 +318,6 @@ impl ClusterHandle {
     }
 
     /// Sets the cluster's description.
-    ///
-    /// # Errors
-    /// As any call.
     pub async fn set_description(&self, text: &str) -> Result<(), Error> {
         let mut metadata = self.metadata().await?;
         let description = ("description".to_owned(), text.to_owned());
@@ -332,66 +328,66 @@ impl ClusterHandle {
         self.update_metadata(&metadata).await
     }
 
-    /// Sets the free text about the cluster.
+    /// Sets the free-form text (meta attribute) that is stored with the cluster.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
     #[patch("/v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute")]
     pub async fn set_meta_attribute(
         &self,
         #[wire("clusterMetaAttribute")] text: &str,
     ) -> Result<(), Error>;
 
-    /// Says where the cluster stands.
+    /// Sets the geographic location of the cluster.
     ///
-    /// Mirrors `PUT /v1/spectroclusters/{uid}/location`.
+    /// Calls `PUT /v1/spectroclusters/{uid}/location`.
     #[put("/v1/spectroclusters/{uid}/location", body = "location")]
     pub async fn set_location(&self, location: &Location) -> Result<(), Error>;
 
-    /// Sets the time zone of all schedules, e.g. `Europe/Berlin`.
+    /// Sets the time zone for all of the cluster's schedules, such as `Europe/Berlin`.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
     #[patch("/v1/spectroclusters/{uid}/clusterConfig/timezone")]
     pub async fn set_timezone(&self, timezone: &str) -> Result<(), Error>;
 
-    /// Says when the nodes' operating system is patched: by a schedule, at the first boot, or once.
+    /// Sets when the nodes get OS patches: on a schedule, at first boot, or once.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
     #[patch(
         "/v1/spectroclusters/{uid}/clusterConfig/osPatch",
         body = "osPatchConfig"
     )]
     pub async fn set_os_patch_policy(&self, policy: &OsPatchPolicy) -> Result<(), Error>;
 
-    /// Says whether virtual clusters may run on it, and how they are reached.
+    /// Sets whether the cluster hosts virtual clusters and how they are exposed.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
     #[patch(
         "/v1/spectroclusters/{uid}/clusterConfig/hostCluster",
         body = "hostClusterConfig"
     )]
     pub async fn set_host_cluster(&self, options: &HostClusterOptions) -> Result<(), Error>;
 
-    /// Has Palette leave the cluster alone, or take care of it again. For virtual clusters.
+    /// Sets whether a virtual cluster is paused.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
     #[patch(
         "/v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig",
         body = "lifecycleConfig"
     )]
     pub async fn set_paused(&self, #[wire("pause")] paused: bool) -> Result<(), Error>;
 
-    /// Sets how long a control-plane node may be unready before it is replaced, e.g. `10m`.
+    /// Sets how long a control plane node can be `NotReady` before it is replaced, such as `10m`.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
     #[patch("/v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout")]
     pub async fn set_control_plane_health_check_timeout(
         &self,
         #[wire("controlPlaneHealthCheckTimeout")] duration: &str,
     ) -> Result<(), Error>;
 
-    /// Says whether Palette's own components on the cluster are updated by themselves.
+    /// Sets whether Palette's components on the cluster are upgraded automatically.
     ///
-    /// Mirrors `POST /v1/spectroclusters/{uid}/upgrade/settings`.
+    /// Calls `POST /v1/spectroclusters/{uid}/upgrade/settings`.
     #[post("/v1/spectroclusters/{uid}/upgrade/settings", idempotent)]
     pub async fn set_component_upgrades(
         &self,
@@ -403,10 +399,8 @@ impl ClusterHandle {
 const OWN_ANNOTATIONS: &str = "palette-maas/";
 
 impl ClusterHandle {
-    /// Sets the annotation `palette-maas/…` of this name, or takes it away. Tags and description stay as they are.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Sets the `palette-maas/…` annotation with this name. Omit `text` to remove the annotation. Tags and the
+    /// description are not changed.
     pub async fn set_own_annotation(&self, name: &str, text: Option<&str>) -> Result<(), Error> {
         let mut metadata = self.metadata().await?;
         let annotations = metadata.annotations.get_or_insert_default();

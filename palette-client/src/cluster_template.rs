@@ -1,4 +1,4 @@
-//! Cluster templates: profiles and policies that many clusters follow.
+//! Cluster templates: profiles and policies that are shared by many clusters.
 
 use std::collections::BTreeMap;
 
@@ -10,165 +10,166 @@ use sdk_transport::{
 
 use crate::{Cluster, ClusterProfile, MaintenancePolicy, Metadata, Reference, feature::whole_list};
 
-/// A kind of cloud. Mirrors `v1CloudType`.
+/// A cloud type that Palette supports. Mirrors `v1CloudType`.
 #[open_enum]
 pub enum Cloud {
-    /// Any of them.
+    /// Any cloud type.
     All = "all",
-    /// AWS.
+    /// Amazon Web Services.
     Aws = "aws",
-    /// Azure.
+    /// Microsoft Azure.
     Azure = "azure",
     /// Google Cloud.
     Gcp = "gcp",
     /// VMware vSphere.
     VSphere = "vsphere",
-    /// MAAS.
+    /// Canonical MAAS.
     Maas = "maas",
-    /// Virtual clusters.
+    /// Virtual clusters, which run inside a host cluster.
     Nested = "nested",
-    /// Machines without a cloud.
+    /// Bare-metal machines without a cloud provider.
     BareMetal = "baremetal",
-    /// Kubernetes by AWS.
+    /// Amazon Elastic Kubernetes Service (EKS).
     Eks = "eks",
-    /// Kubernetes by Azure.
+    /// Azure Kubernetes Service (AKS).
     Aks = "aks",
-    /// Kubernetes by Google Cloud.
+    /// Google Kubernetes Engine (GKE).
     Gke = "gke",
-    /// Edge.
+    /// Palette Edge hosts.
     Edge = "edge",
-    /// Edge, with Palette's own agent.
+    /// Edge hosts that run Palette's own agent.
     EdgeNative = "edge-native",
     /// Apache CloudStack.
     CloudStack = "apache-cloudstack",
-    /// Any other.
+    /// Any other cloud.
     Generic = "generic",
 }
 
-/// A cluster template. Mirrors `v1ClusterTemplate`.
+/// A cluster template: profiles and policies that are shared by many clusters. Mirrors `v1ClusterTemplate`.
 #[model(key = "metadata/uid")]
 pub struct ClusterTemplate {
-    /// Name and uid.
+    /// The cluster template's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster template.
     pub spec: ClusterTemplateSpec,
-    /// How it is.
+    /// The current status of the cluster template.
     pub status: ClusterTemplateStatus,
 }
 
-/// What a cluster template consists of. Mirrors `v1ClusterTemplateSpec`.
+/// The specification of a cluster template. Mirrors `v1ClusterTemplateSpec`.
 #[model]
 pub struct ClusterTemplateSpec {
-    /// The cloud, e.g. `maas` or `all`.
+    /// The cloud type, such as `maas` or `all`.
     pub cloud_type: String,
-    /// The clusters that follow it, by uid.
+    /// The clusters that use the template, keyed by UID.
     pub clusters: BTreeMap<String, TemplateCluster>,
-    /// The policies.
+    /// The policies that are attached to the template.
     pub policies: Vec<TemplatePolicy>,
-    /// The profiles.
+    /// The cluster profiles in the template.
     pub profiles: Vec<TemplateProfile>,
 }
 
-/// A cluster that follows a template. Mirrors `v1ClusterTemplateSpcRef`.
+/// A cluster that uses a cluster template. Mirrors `v1ClusterTemplateSpcRef`.
 #[model]
 pub struct TemplateCluster {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// The name.
+    /// The name of the cluster.
     pub name: String,
 }
 
-/// A policy of a template. Mirrors `v1PolicyRef`.
+/// A reference to a policy that is attached to a cluster template. Mirrors `v1PolicyRef`.
 #[model(key = "uid", names(MaintenancePolicy))]
 pub struct TemplatePolicy {
-    /// The kind of resource.
+    /// The kind of policy, such as `maintenance`.
     pub kind: String,
-    /// The uid.
+    /// The UID of the policy.
     pub uid: String,
 }
 
-/// A profile of a template. Mirrors `v1ClusterTemplateProfile`.
+/// A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`.
 #[model(key = "uid", names(ClusterProfile))]
 pub struct TemplateProfile {
-    /// The uid.
+    /// The UID of the profile.
     pub uid: String,
-    /// The variables.
+    /// The variables of the profile.
     pub variables: Vec<TemplateVariable>,
 }
 
-/// How a variable of a template gets its value. Mirrors `v1ClusterTemplateVariable.assignStrategy`.
+/// Whether a template variable has one shared value or a value per cluster. Mirrors
+/// `v1ClusterTemplateVariable.assignStrategy`.
 #[open_enum]
 pub enum AssignStrategy {
-    /// One value holds for all clusters.
+    /// All clusters share one value.
     All = "all",
-    /// Each cluster has its own.
+    /// Each cluster has its own value.
     Cluster = "cluster",
 }
 
-/// A variable of a template's profile. Mirrors `v1ClusterTemplateVariable`.
+/// A profile variable in a cluster template. Mirrors `v1ClusterTemplateVariable`.
 #[model(key = "name")]
 pub struct TemplateVariable {
-    /// Whether one value holds for all clusters, or each has its own.
+    /// Whether all clusters share one value or each cluster has its own.
     pub assign_strategy: Option<AssignStrategy>,
-    /// The value of each cluster.
+    /// The value for each cluster.
     pub clusters: Vec<TemplateClusterValue>,
-    /// The name.
+    /// The name of the variable.
     pub name: String,
-    /// The value.
+    /// The value of the variable.
     pub value: String,
 }
 
 /// The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`.
 #[model]
 pub struct TemplateClusterValue {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub uid: String,
-    /// The value.
+    /// The value of the variable.
     pub value: String,
 }
 
-/// How far the clusters follow a template. Mirrors `v1ClusterTemplateStatus`.
+/// The rollout status of a cluster template. Mirrors `v1ClusterTemplateStatus`.
 #[model]
 pub struct ClusterTemplateStatus {
-    /// The clusters by what was done.
+    /// The template's clusters, grouped by rollout state.
     pub cluster_status_counts: Option<TemplateProgress>,
-    /// Whether all variables have values.
+    /// The number of variables with and without a value.
     pub cluster_variables: Option<TemplateVariables>,
-    /// When maintenance is next.
+    /// The next maintenance window.
     pub maintenance: Option<TemplateMaintenance>,
-    /// Where it is: `Pending`, `Applied`, `Failed` or `PartiallyApplied`.
+    /// The rollout state: `Pending`, `Applied`, `Failed` or `PartiallyApplied`.
     pub state: String,
 }
 
-/// How far the clusters follow a template. Mirrors `v1ClusterReconcileStatusCounts`.
+/// The rollout progress of a cluster template. Mirrors `v1ClusterReconcileStatusCounts`.
 #[model]
 pub struct TemplateProgress {
-    /// The clusters by what was done.
+    /// The template's clusters, grouped by rollout state.
     pub clusters: Option<TemplateProgressClusters>,
 }
 
-/// The uids of the clusters by what was done. Mirrors `v1ClusterReconcileStatusCounts.clusters`.
+/// The UIDs of a template's clusters, grouped by rollout state. Mirrors `v1ClusterReconcileStatusCounts.clusters`.
 #[model]
 pub struct TemplateProgressClusters {
-    /// Where it is done.
+    /// The UIDs of the clusters that the template has been applied to.
     pub applied: Vec<String>,
-    /// Where it failed.
+    /// The UIDs of the clusters where applying the template failed.
     pub failed: Vec<String>,
-    /// Where it is to be done.
+    /// The UIDs of the clusters that the template has not been applied to yet.
     pub pending: Vec<String>,
 }
 
-/// Whether the variables of a template have values. Mirrors `v1ClusterVariableStatus`.
+/// The number of template variables with and without a value. Mirrors `v1ClusterVariableStatus`.
 #[model]
 pub struct TemplateVariables {
-    /// How many have one.
+    /// The number of variables that have a value.
     pub resolved: u32,
-    /// How many have none.
+    /// The number of variables that have no value.
     #[wire("unResolved")]
     pub unresolved: u32,
 }
 
-/// When the clusters of a template are next changed. Mirrors `v1ClusterTemplateMaintenanceStatus`.
+/// The next maintenance window of a cluster template. Mirrors `v1ClusterTemplateMaintenanceStatus`.
 #[model]
 pub struct TemplateMaintenance {
     /// When the next maintenance window ends.
@@ -177,123 +178,123 @@ pub struct TemplateMaintenance {
     pub next_window_start_time: Option<Timestamp>,
 }
 
-/// A cluster template in a list. Mirrors `v1ClusterTemplateSummary`.
+/// A summary of a cluster template, as returned by list calls. Mirrors `v1ClusterTemplateSummary`.
 #[model(key = "metadata/uid", names(ClusterTemplate))]
 pub struct ClusterTemplateSummary {
-    /// Name and uid.
+    /// The cluster template's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the cluster template.
     pub spec: ClusterTemplateSummarySpec,
-    /// How it is.
+    /// The current status of the cluster template.
     pub status: ClusterTemplateSummaryStatus,
 }
 
-/// What a listed template consists of. Mirrors `v1ClusterTemplateSummarySpec`.
+/// The specification in a cluster template summary. Mirrors `v1ClusterTemplateSummarySpec`.
 #[model]
 pub struct ClusterTemplateSummarySpec {
-    /// The cloud, e.g. `maas` or `all`.
+    /// The cloud type, such as `maas` or `all`.
     pub cloud_type: Option<Cloud>,
-    /// The clusters.
+    /// The clusters that use the template.
     pub clusters: Vec<TemplateClusterName>,
 }
 
-/// A cluster that follows a listed template. Mirrors `v1ClusterTemplateSpectroClusterMeta`.
+/// The name and UID of a cluster that uses a template. Mirrors `v1ClusterTemplateSpectroClusterMeta`.
 #[model(key = "uid", names(Cluster))]
 pub struct TemplateClusterName {
-    /// The name.
+    /// The name of the cluster.
     pub name: String,
-    /// The project's uid.
+    /// The UID of the project.
     pub project_uid: String,
-    /// The uid.
+    /// The UID of the cluster.
     pub uid: String,
 }
 
-/// How far the clusters follow a listed template. Mirrors `v1ClusterTemplateSummaryStatus`.
+/// The rollout state and clusters in a template summary. Mirrors `v1ClusterTemplateSummaryStatus`.
 #[model]
 pub struct ClusterTemplateSummaryStatus {
-    /// The clusters that use it.
+    /// The clusters that use the cluster template.
     pub in_use_clusters: Vec<Reference>,
-    /// Where it is; a free word.
+    /// The state of the cluster template, as a free-form string from Palette.
     pub state: String,
 }
 
-/// A cluster template as it is to be. Mirrors `v1ClusterTemplateEntity`.
+/// The desired configuration of a cluster template. Mirrors `v1ClusterTemplateEntity`.
 #[options]
 pub struct ClusterTemplateOptions {
-    /// Annotations.
+    /// The annotations of the cluster template.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the cluster template. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the cluster template.
     #[wire("metadata/name")]
     pub name: String,
-    /// The cloud, e.g. `maas`.
+    /// The cloud type, such as `maas`.
     #[wire("spec/cloudType")]
     pub cloud_type: Option<String>,
-    /// The maintenance policies.
+    /// The maintenance policies to attach to the template.
     #[wire("spec/policies")]
     pub policies: Vec<TemplatePolicyOptions>,
-    /// The profiles.
+    /// The cluster profiles in the template.
     #[wire("spec/profiles")]
     pub profiles: Vec<TemplateProfileOptions>,
 }
 
-/// A policy of a template. Mirrors `v1PolicyRef`.
+/// A reference to a policy to attach to a cluster template. Mirrors `v1PolicyRef`.
 #[options]
 pub struct TemplatePolicyOptions {
-    /// The kind: `maintenance`.
+    /// The kind of policy: `maintenance`.
     pub kind: Option<String>,
-    /// The policy's uid.
+    /// The UID of the policy.
     #[of(MaintenancePolicy)]
     pub uid: String,
 }
 
-/// A profile of a template. Mirrors `v1ClusterTemplateProfile`.
+/// A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`.
 #[options]
 pub struct TemplateProfileOptions {
-    /// The profile's uid.
+    /// The UID of the profile.
     #[of(ClusterProfile)]
     pub uid: String,
-    /// The variables.
+    /// The variables of the profile.
     pub variables: Vec<TemplateVariableOptions>,
 }
 
-/// A variable of a template's profile. Mirrors `v1ClusterTemplateVariable`.
+/// A profile variable in a cluster template. Mirrors `v1ClusterTemplateVariable`.
 #[options]
 pub struct TemplateVariableOptions {
-    /// Whether one value holds for all clusters, or each has its own.
+    /// Whether all clusters share one value or each cluster has its own.
     #[wire("assignStrategy")]
     pub assign_strategy: Option<AssignStrategy>,
-    /// The value of each cluster.
+    /// The value for each cluster.
     pub clusters: Vec<TemplateValueOptions>,
-    /// The name.
+    /// The name of the variable.
     pub name: String,
-    /// The value.
+    /// The value of the variable.
     pub value: Option<String>,
 }
 
 /// The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`.
 #[options]
 pub struct TemplateValueOptions {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     #[of(Cluster)]
     pub uid: String,
-    /// The value.
+    /// The value of the variable.
     pub value: String,
 }
 
-/// Name, labels and annotations of a template. Mirrors `v1ObjectMetaInputEntitySchema`.
+/// The name, labels and annotations of a cluster template. Mirrors `v1ObjectMetaInputEntitySchema`.
 #[options]
 pub struct TemplateMetadataOptions {
-    /// Annotations.
+    /// The annotations of the cluster template.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the cluster template. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the cluster template.
     #[wire("metadata/name")]
     pub name: String,
 }
@@ -301,7 +302,7 @@ pub struct TemplateMetadataOptions {
 /// The maintenance policies of a template. Mirrors `v1ClusterTemplatePoliciesUpdateEntity`.
 #[options(finish = policies)]
 pub struct TemplatePoliciesOptions {
-    /// The policies; none removes all.
+    /// The complete list of policies. An empty list removes all policies.
     pub policies: Vec<TemplatePolicyOptions>,
 }
 
@@ -312,80 +313,80 @@ whole_list!(profiles);
 /// The profiles of a template. Mirrors `v1ClusterTemplateProfilesUpdateEntity`.
 #[options(finish = profiles)]
 pub struct TemplateProfilesOptions {
-    /// The profiles; none removes all.
+    /// The complete list of profiles. An empty list removes all profiles.
     pub profiles: Vec<TemplateProfileOptions>,
 }
 
 whole_list!(variables);
 
-/// Values that clusters have of their own for one profile's variables. Mirrors `v1ClusterTemplateProfileVariablesGroup`.
+/// The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`.
 #[options(finish = variables)]
 pub struct ProfileClusterValues {
-    /// The profile's uid.
+    /// The UID of the profile.
     #[of(ClusterProfile)]
     pub uid: String,
-    /// The variables.
+    /// The variables of the profile.
     pub variables: Vec<VariableClusterValues>,
 }
 
 whole_list!(clusters);
 
-/// Values that clusters have of their own for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`.
+/// The per-cluster values for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`.
 #[options(finish = clusters)]
 pub struct VariableClusterValues {
-    /// The value of each cluster.
+    /// The value for each cluster.
     pub clusters: Vec<TemplateValueOptions>,
-    /// The name.
+    /// The name of the variable.
     pub name: String,
 }
 
-/// Which templates to list. Mirrors `v1ClusterTemplatesFilterSpec`.
+/// A filter for listing cluster templates. Mirrors `v1ClusterTemplatesFilterSpec`.
 #[options(filter)]
 pub struct ClusterTemplateFilter {
-    /// Exactly this name.
+    /// Only results with exactly this name.
     #[wire("filter/clusterTemplateName/eq")]
     pub name: Option<String>,
-    /// A part of the name.
+    /// Only results whose name contains this text.
     #[wire("filter/clusterTemplateName/contains")]
     pub name_contains: Option<String>,
-    /// The clouds, e.g. `maas`.
+    /// Only results for these cloud types, such as `maas`.
     #[wire("filter/cloudType")]
     pub clouds: Option<Vec<Cloud>>,
-    /// With this policy.
+    /// Only templates that use the policy with this UID.
     #[wire("filter/policyUid/eq")]
     pub policy_uid: Option<String>,
-    /// Of this project.
+    /// Only templates in the project with this UID.
     #[wire("filter/projectUid/eq")]
     pub project_uid: Option<String>,
-    /// With one of these tags.
+    /// Only results that have one of these tags.
     #[wire("filter/tags/eq")]
     pub tags: Option<Vec<String>>,
 }
 
-/// Cluster templates.
+/// Manages cluster templates.
 #[calls(cluster_templates, noun = "cluster_template")]
 impl ClusterTemplates {
-    /// All of them, page by page.
+    /// Lists the cluster templates, one page at a time.
     ///
-    /// Mirrors `POST /v1/dashboard/clusterTemplates`.
+    /// Calls `POST /v1/dashboard/clusterTemplates`.
     #[post("/v1/dashboard/clusterTemplates", reading)]
     pub fn list(&self, filter: &ClusterTemplateFilter) -> Pager<ClusterTemplateSummary>;
 
-    /// One template.
+    /// Gets a cluster template.
     ///
-    /// Mirrors `GET /v1/clusterTemplates/{uid}`.
+    /// Calls `GET /v1/clusterTemplates/{uid}`.
     #[get("/v1/clusterTemplates/{uid}")]
     pub async fn get(&self, #[of(ClusterTemplate)] uid: &str) -> Result<ClusterTemplate, Error>;
 
-    /// Creates a template and returns its uid.
+    /// Creates a cluster template and returns its UID.
     ///
-    /// Mirrors `POST /v1/clusterTemplates`.
+    /// Calls `POST /v1/clusterTemplates`.
     #[post("/v1/clusterTemplates", answer = "uid")]
     pub async fn create(&self, options: &ClusterTemplateOptions) -> Result<String, Error>;
 
     /// Replaces a template's name, labels and annotations.
     ///
-    /// Mirrors `PATCH /v1/clusterTemplates/{uid}/metadata`.
+    /// Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
     #[patch("/v1/clusterTemplates/{uid}/metadata")]
     pub async fn update_metadata(
         &self,
@@ -395,7 +396,7 @@ impl ClusterTemplates {
 
     /// Replaces a template's maintenance policies.
     ///
-    /// Mirrors `PATCH /v1/clusterTemplates/{uid}/policies`.
+    /// Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
     #[patch("/v1/clusterTemplates/{uid}/policies")]
     pub async fn replace_policies(
         &self,
@@ -403,9 +404,9 @@ impl ClusterTemplates {
         options: &TemplatePoliciesOptions,
     ) -> Result<(), Error>;
 
-    /// Replaces a template's profiles; see [`ClusterTemplates::upgrade`].
+    /// Replaces a template's profiles. Use [`ClusterTemplates::upgrade`] to roll out the change immediately.
     ///
-    /// Mirrors `PUT /v1/clusterTemplates/{uid}/profiles`.
+    /// Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
     #[put("/v1/clusterTemplates/{uid}/profiles")]
     pub async fn replace_profiles(
         &self,
@@ -413,9 +414,9 @@ impl ClusterTemplates {
         options: &TemplateProfilesOptions,
     ) -> Result<(), Error>;
 
-    /// Changes the values that clusters have of their own.
+    /// Updates the per-cluster values of a template's variables.
     ///
-    /// Mirrors `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
+    /// Calls `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
     #[patch("/v1/clusterTemplates/{uid}/profiles/variables")]
     pub async fn update_variables(
         &self,
@@ -423,9 +424,9 @@ impl ClusterTemplates {
         profiles: &[ProfileClusterValues],
     ) -> Result<(), Error>;
 
-    /// Has clusters follow the template as it is now, without waiting for their maintenance window.
+    /// Rolls out the current template to clusters without waiting for their maintenance window.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
+    /// Calls `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
     #[patch("/v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade")]
     pub async fn upgrade(
         &self,
@@ -435,9 +436,9 @@ impl ClusterTemplates {
         clusters: &[String],
     ) -> Result<(), Error>;
 
-    /// Deletes a template. Its clusters stay as they are.
+    /// Deletes a cluster template. Its clusters are not changed.
     ///
-    /// Mirrors `DELETE /v1/clusterTemplates/{uid}`.
+    /// Calls `DELETE /v1/clusterTemplates/{uid}`.
     #[delete("/v1/clusterTemplates/{uid}")]
     pub async fn delete(&self, #[of(ClusterTemplate)] uid: &str) -> Result<(), Error>;
 }

@@ -1,14 +1,14 @@
-//! What the server finds when it checks a cluster.
+//! The results of Palette's cluster validation.
 
 use sdk_transport::definition::model;
 
-/// What a check of a cluster found. Mirrors `v1SpectroClusterValidatorResponse`.
+/// The result of validating a cluster. Mirrors `v1SpectroClusterValidatorResponse`.
 #[model]
 pub struct ClusterValidation {
-    /// The node pools.
+    /// The validation results for the node pools.
     #[wire("machinePools")]
     pub node_pools: ConstraintResults,
-    /// The profiles.
+    /// The validation results for the profiles.
     pub profiles: Vec<ProfileValidation>,
 }
 
@@ -30,49 +30,49 @@ impl ClusterValidation {
     }
 }
 
-/// Something for which a cluster would not be created.
+/// A problem that prevents a cluster from being created.
 #[model]
 pub struct ClusterProblem {
-    /// The node pool or the pack that it is about.
+    /// The node pool or pack that has the problem.
     pub subject: String,
-    /// One word.
+    /// A short machine-readable code for the problem.
     pub code: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
 }
 
-/// What a check of a profile found. Mirrors `v1SpectroClusterProfileValidatorResponse`.
+/// The result of validating one profile. Mirrors `v1SpectroClusterProfileValidatorResponse`.
 #[model]
 pub struct ProfileValidation {
-    /// The profile.
+    /// The UID of the profile.
     pub uid: String,
-    /// Its packs.
+    /// The validation results for the profile's packs.
     pub packs: ConstraintResults,
 }
 
-/// What a check found, one by one. Mirrors `v1ConstraintValidatorResponse`.
+/// A list of validation results. Mirrors `v1ConstraintValidatorResponse`.
 #[model]
 pub struct ConstraintResults {
-    /// The results.
+    /// The result for each node pool or pack that was validated.
     pub results: Vec<ConstraintResult>,
 }
 
-/// What a check found on one thing. Mirrors `v1ConstraintValidatorResult`.
+/// The validation result for one node pool or pack. Mirrors `v1ConstraintValidatorResult`.
 #[model]
 pub struct ConstraintResult {
-    /// Its name.
+    /// The name of the node pool or pack.
     pub name: String,
-    /// Its name for people.
+    /// The display name of the node pool or pack.
     pub display_name: String,
-    /// What is wrong.
+    /// The validation errors.
     pub errors: Vec<ConstraintError>,
 }
 
-/// One thing that is wrong. Mirrors `v1ConstraintError`.
+/// One validation error. Mirrors `v1ConstraintError`.
 #[model]
 pub struct ConstraintError {
-    /// One word.
+    /// A short machine-readable code for the error.
     pub code: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
 }

@@ -1,4 +1,4 @@
-//! Waiting for a cluster.
+//! Waits for a cluster to become healthy or to be deleted.
 
 use sdk_transport::{Error, Observation, WaitOptions, definition::calls};
 
@@ -9,15 +9,16 @@ use crate::{
 
 #[calls(noun = "cluster")]
 impl ClusterHandle {
-    /// Waits until the cluster is running and healthy, which is not the same moment.
+    /// Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
     ///
-    /// Conditions that are not yet true are reported as progress: Palette tries for ever, and a failed step may heal. A
-    /// repave that waits for approval ends the wait, since nothing happens until
+    /// Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
+    /// The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
     /// [`ClusterHandle::approve_repave`].
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason (an error, a deletion, a repave that waits for
-    /// approval), [`Timeout`](crate::ErrorKind::Timeout), [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the cluster fails, is deleted
+    /// or has a repave waiting for approval. [`Timeout`](crate::ErrorKind::Timeout) if the wait times out.
+    /// [`Cancelled`](crate::ErrorKind::Cancelled) if it is cancelled.
     pub async fn wait_running_and_healthy(
         &self,
         options: &WaitOptions,
@@ -29,11 +30,12 @@ impl ClusterHandle {
             .await
     }
 
-    /// Waits until the cluster is gone: its state is `Deleted`, or the server no longer knows it.
+    /// Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_deleted(&self, options: &WaitOptions) -> Result<(), Error> {
         let subject = format!("cluster {} deleted", self.uid);
         self.client

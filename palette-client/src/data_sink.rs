@@ -1,4 +1,4 @@
-//! The data sink: a log in AWS CloudWatch that the tenant's audit log goes to.
+//! The data sink that exports the tenant's audit log to AWS CloudWatch.
 
 use sdk_transport::{
     Error,
@@ -8,73 +8,73 @@ use serde_json::{Map, Value, json};
 
 use crate::{AwsAccount, AwsCredentials, Client, Metadata};
 
-/// Where the audit log goes. Mirrors `v1DataSinkConfig`.
+/// A data sink: the destination that the tenant's audit log is exported to. Mirrors `v1DataSinkConfig`.
 #[model(key = "metadata/uid")]
 pub struct DataSink {
-    /// Name and uid.
+    /// The data sink's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the data sink.
     pub spec: DataSinkSpec,
 }
 
-/// Where the audit log goes. Mirrors `v1DataSinkSpec`.
+/// The audit log destinations of a data sink. Mirrors `v1DataSinkSpec`.
 #[model]
 pub struct DataSinkSpec {
-    /// The sinks.
+    /// The destinations of the audit log.
     #[wire("auditDataSinks")]
     pub sinks: Vec<AuditSink>,
 }
 
-/// What an audit log goes to. Mirrors `v1DataSinkableSpec.type`.
+/// The type of an audit log destination. Mirrors `v1DataSinkableSpec.type`.
 #[open_enum]
 pub enum AuditSinkType {
     /// AWS CloudWatch.
     CloudWatch = "cloudwatch",
 }
 
-/// A place for the audit log. Mirrors `v1DataSinkableSpec`.
+/// One destination for the audit log. Mirrors `v1DataSinkableSpec`.
 #[model]
 pub struct AuditSink {
-    /// The log in AWS CloudWatch.
+    /// The AWS CloudWatch log that receives the audit log.
     pub cloud_watch: Option<CloudWatch>,
-    /// What it is.
+    /// The type of the destination.
     #[wire("type")]
     pub kind: Option<AuditSinkType>,
 }
 
-/// A log in AWS CloudWatch. Mirrors `v1CloudWatch`.
+/// An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`.
 #[model]
 pub struct CloudWatch {
-    /// The credentials.
+    /// The AWS credentials.
     pub credentials: Option<AwsAccount>,
-    /// The log group.
+    /// The CloudWatch log group.
     pub group: String,
-    /// The region.
+    /// The AWS region.
     pub region: String,
-    /// The log stream.
+    /// The CloudWatch log stream.
     pub stream: String,
 }
 
-/// A log in AWS CloudWatch. Mirrors `v1CloudWatch`.
+/// An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`.
 #[options]
 pub struct CloudWatchOptions {
-    /// The credentials.
+    /// The AWS credentials.
     pub credentials: AwsCredentials,
-    /// The log group.
+    /// The CloudWatch log group.
     pub group: String,
-    /// The region.
+    /// The AWS region.
     pub region: String,
-    /// The log stream.
+    /// The CloudWatch log stream.
     pub stream: Option<String>,
 }
 
-/// Where the audit log is to go. Mirrors `v1DataSinkConfig`.
+/// The desired configuration of the audit log's data sink. Mirrors `v1DataSinkConfig`.
 #[options(finish = as_list)]
 pub struct DataSinkOptions {
-    /// The name.
+    /// The name of the data sink.
     #[wire("metadata/name")]
     pub name: String,
-    /// The log in AWS CloudWatch.
+    /// The AWS CloudWatch log that receives the audit log.
     #[wire("cloudWatch")]
     pub cloud_watch: CloudWatchOptions,
 }
@@ -88,42 +88,43 @@ fn as_list(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), 
     Ok(())
 }
 
-/// The tenant's audit log in AWS CloudWatch, by the uid that [`Client::whoami`](crate::Client::whoami) tells.
+/// Manages the export of the tenant's audit log to AWS CloudWatch. Get the tenant UID from
+/// [`Client::whoami`](crate::Client::whoami).
 #[calls(data_sinks(tenant_uid), noun = "data_sink")]
 impl DataSinks {
-    /// Where the audit log goes.
+    /// Gets the data sink that the audit log is exported to.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
+    /// Calls `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if it goes nowhere.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if no data sink is configured.
     #[get("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant)]
     pub async fn get(&self) -> Result<DataSink, Error>;
 
-    /// Sends the audit log somewhere and returns the sink's uid.
+    /// Creates a data sink for the audit log and returns its UID.
     ///
-    /// Mirrors `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
+    /// Calls `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
     #[post("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant, answer = "uid")]
     pub async fn create(&self, options: &DataSinkOptions) -> Result<String, Error>;
 
-    /// Replaces where the audit log goes.
+    /// Replaces the settings of the audit log's data sink.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
     #[put("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant)]
     pub async fn update(&self, options: &DataSinkOptions) -> Result<(), Error>;
 
-    /// Sends the audit log nowhere.
+    /// Deletes the data sink, which stops the export of the audit log.
     ///
-    /// Mirrors `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
+    /// Calls `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
     #[delete("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant)]
     pub async fn delete(&self) -> Result<(), Error>;
 }
 
 #[calls(noun = "data_sink", part = "cloudwatch")]
 impl Client {
-    /// Checks whether Palette can write to a log in AWS CloudWatch.
+    /// Checks whether Palette can write to an AWS CloudWatch log.
     ///
-    /// Mirrors `POST /v1/clouds/aws/cloudwatch/validate`.
+    /// Calls `POST /v1/clouds/aws/cloudwatch/validate`.
     #[post(
         "/v1/clouds/aws/cloudwatch/validate",
         tenant,

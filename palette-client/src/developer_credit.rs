@@ -1,4 +1,4 @@
-//! Developer credit: what the virtual clusters of each user may use, and the cluster groups that they run in.
+//! Developer credit: per-user quotas for virtual clusters, and the visibility of system cluster groups.
 
 use sdk_transport::{
     Error,
@@ -7,55 +7,55 @@ use sdk_transport::{
 
 use crate::TenantSettings;
 
-/// What the virtual clusters of a user may use. Mirrors `v1DeveloperCredit`.
+/// The resource quota for each user's virtual clusters. Mirrors `v1DeveloperCredit`.
 #[model]
 pub struct DeveloperCredit {
-    /// CPU cores.
+    /// Maximum number of CPU cores.
     pub cpu: f64,
-    /// Memory, in GiB.
+    /// Maximum memory, in GiB.
     #[wire("memoryGiB")]
     pub memory_gib: f64,
-    /// Storage, in GiB.
+    /// Maximum storage, in GiB.
     #[wire("storageGiB")]
     pub storage_gib: i64,
-    /// How many virtual clusters there may be.
+    /// Maximum number of virtual clusters.
     pub virtual_clusters_limit: f64,
 }
 
-/// What the virtual clusters of a user may use. Mirrors `v1DeveloperCredit`.
+/// The resource quota for each user's virtual clusters. Mirrors `v1DeveloperCredit`.
 #[options]
 pub struct DeveloperCreditOptions {
-    /// CPU cores.
+    /// Maximum number of CPU cores.
     pub cpu: u32,
-    /// Memory, in GiB.
+    /// Maximum memory, in GiB.
     #[wire("memoryGiB")]
     pub memory_gib: u32,
-    /// Storage, in GiB.
+    /// Maximum storage, in GiB.
     #[wire("storageGiB")]
     pub storage_gib: u32,
-    /// How many virtual clusters there may be.
+    /// Maximum number of virtual clusters.
     #[wire("virtualClustersLimit")]
     pub virtual_clusters_limit: u32,
 }
 
 #[calls(noun = "tenant", part = "developer_credit")]
 impl TenantSettings {
-    /// What the virtual clusters of each user may use.
+    /// Gets the resource quota for each user's virtual clusters.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
+    /// Calls `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
     #[get("/v1/tenants/{tenant_uid}/preferences/developerCredit", tenant)]
     pub async fn developer_credit(&self) -> Result<DeveloperCredit, Error>;
 
-    /// Says what the virtual clusters of each user may use.
+    /// Sets the resource quota for each user's virtual clusters.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
     #[put("/v1/tenants/{tenant_uid}/preferences/developerCredit", tenant)]
     pub async fn set_developer_credit(&self, options: &DeveloperCreditOptions)
     -> Result<(), Error>;
 
-    /// Whether users do not see the cluster groups of the installation.
+    /// Checks whether system-scoped cluster groups are hidden from users.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+    /// Calls `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
     #[get(
         "/v1/tenants/{tenant_uid}/preferences/clusterGroup",
         tenant,
@@ -63,9 +63,9 @@ impl TenantSettings {
     )]
     pub async fn hides_system_cluster_groups(&self) -> Result<bool, Error>;
 
-    /// Hides the cluster groups of the installation from users, or shows them.
+    /// Sets whether system-scoped cluster groups are hidden from the tenant's users.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
     #[put("/v1/tenants/{tenant_uid}/preferences/clusterGroup", tenant)]
     pub async fn hide_system_cluster_groups(
         &self,

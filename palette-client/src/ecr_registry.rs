@@ -1,4 +1,4 @@
-//! OCI registries of AWS (ECR).
+//! Amazon ECR registries.
 
 use std::collections::BTreeMap;
 
@@ -11,164 +11,164 @@ use crate::{
     AwsAccount, AwsCredentials, Metadata, OciContent, OciRegistryStatus, RegistrySync, RegistryTls,
 };
 
-/// An OCI registry of AWS (ECR). Mirrors `v1EcrRegistry`.
+/// An OCI registry in Amazon Elastic Container Registry (ECR). Mirrors `v1EcrRegistry`.
 #[model(key = "metadata/uid", names(crate::Registry))]
 pub struct EcrRegistry {
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The ECR registry's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the ECR registry.
     pub spec: EcrRegistrySpec,
-    /// How it is.
+    /// The current status of the ECR registry.
     pub status: OciRegistryStatus,
 }
 
-/// Where such a registry is. Mirrors `v1EcrRegistrySpec`.
+/// The endpoint and credentials of an ECR registry. Mirrors `v1EcrRegistrySpec`.
 #[model]
 pub struct EcrRegistrySpec {
-    /// The path of the content below the base path.
+    /// The path of the registry's content, relative to the base path.
     pub base_content_path: String,
-    /// Whether it holds the manifest of Palette's own packs.
+    /// Whether the registry contains the manifest of Spectro Cloud's packs.
     pub contains_spectro_manifest: bool,
-    /// The credentials.
+    /// The AWS credentials.
     pub credentials: Option<AwsAccount>,
-    /// The region.
+    /// The default AWS region.
     pub default_region: String,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     pub is_private: bool,
-    /// Whether its packs are read in advance.
+    /// Whether Palette synchronizes (indexes) the registry's packs.
     pub is_sync_supported: bool,
-    /// What it holds.
+    /// The type of content in the registry: Helm charts, packs or Zarf packages.
     pub provider_type: Option<OciContent>,
-    /// The registry's uid.
+    /// The UID of the registry.
     pub registry_uid: String,
-    /// Whom it belongs to.
+    /// The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
     pub scope: String,
-    /// How the connection is secured.
+    /// The TLS settings for the connection.
     pub tls: Option<RegistryTls>,
 }
 
-/// An OCI registry of AWS (ECR) as it is to be. Mirrors `v1EcrRegistry`.
+/// The desired configuration of an ECR registry. Mirrors `v1EcrRegistry`.
 #[options]
 pub struct EcrRegistryOptions {
-    /// Annotations.
+    /// The annotations of the ECR registry.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the ECR registry. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the ECR registry.
     #[wire("metadata/name")]
     pub name: String,
-    /// The path of the content below the base path.
+    /// The path of the registry's content, relative to the base path.
     #[wire("spec/baseContentPath")]
     pub base_content_path: Option<String>,
-    /// Whether it holds the manifest of Palette's own packs.
+    /// Whether the registry contains the manifest of Spectro Cloud's packs.
     #[wire("spec/containsSpectroManifest")]
     pub contains_spectro_manifest: Option<bool>,
-    /// The credentials.
+    /// The AWS credentials.
     #[wire("spec/credentials")]
     pub credentials: Option<AwsCredentials>,
-    /// The region.
+    /// The default AWS region.
     #[wire("spec/defaultRegion")]
     pub default_region: Option<String>,
-    /// The address.
+    /// The endpoint URL of the registry.
     #[wire("spec/endpoint")]
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     #[wire("spec/isPrivate")]
     pub is_private: bool,
-    /// Whether its packs are read in advance.
+    /// Whether Palette synchronizes (indexes) the registry's packs.
     #[wire("spec/isSyncSupported")]
     pub is_sync_supported: Option<bool>,
-    /// What it holds.
+    /// The type of content in the registry: Helm charts, packs or Zarf packages.
     #[wire("spec/providerType")]
     pub provider_type: Option<OciContent>,
-    /// Whom it belongs to.
+    /// The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
     #[wire("spec/scope")]
     pub scope: Option<String>,
-    /// The certificate authority, in PEM.
+    /// The PEM-encoded CA certificate.
     #[wire("spec/tls/ca")]
     pub ca: Option<String>,
-    /// The client's certificate, in PEM.
+    /// The PEM-encoded client certificate.
     #[wire("spec/tls/certificate")]
     pub certificate: Option<String>,
-    /// Whether the connection is secured with what follows.
+    /// Whether the custom TLS settings are enabled.
     #[wire("spec/tls/enabled")]
     pub tls: Option<bool>,
-    /// Whether the server's certificate is not checked.
+    /// Whether to skip verification of the server's TLS certificate.
     #[wire("spec/tls/insecureSkipVerify")]
     pub insecure_skip_verify: Option<bool>,
-    /// The client's key, in PEM.
+    /// The PEM-encoded client private key.
     #[wire("spec/tls/key")]
     pub key: Option<Secret>,
 }
 
-/// An OCI registry of AWS (ECR) to try. Mirrors `v1EcrRegistrySpec`.
+/// The ECR registry settings to validate. Mirrors `v1EcrRegistrySpec`.
 #[options]
 pub struct EcrRegistryCheck {
-    /// The path of the content below the base path.
+    /// The path of the registry's content, relative to the base path.
     #[wire("baseContentPath")]
     pub base_content_path: Option<String>,
-    /// Whether it holds the manifest of Palette's own packs.
+    /// Whether the registry contains the manifest of Spectro Cloud's packs.
     #[wire("containsSpectroManifest")]
     pub contains_spectro_manifest: Option<bool>,
-    /// The credentials.
+    /// The AWS credentials.
     pub credentials: Option<AwsCredentials>,
-    /// The region.
+    /// The default AWS region.
     #[wire("defaultRegion")]
     pub default_region: Option<String>,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     #[wire("isPrivate")]
     pub is_private: bool,
-    /// Whether its packs are read in advance.
+    /// Whether Palette synchronizes (indexes) the registry's packs.
     #[wire("isSyncSupported")]
     pub is_sync_supported: Option<bool>,
-    /// What it holds.
+    /// The type of content in the registry: Helm charts, packs or Zarf packages.
     #[wire("providerType")]
     pub provider_type: Option<OciContent>,
-    /// Whom it belongs to.
+    /// The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
     pub scope: Option<String>,
-    /// The certificate authority, in PEM.
+    /// The PEM-encoded CA certificate.
     #[wire("tls/ca")]
     pub ca: Option<String>,
-    /// The client's certificate, in PEM.
+    /// The PEM-encoded client certificate.
     #[wire("tls/certificate")]
     pub certificate: Option<String>,
-    /// Whether the connection is secured with what follows.
+    /// Whether the custom TLS settings are enabled.
     #[wire("tls/enabled")]
     pub tls: Option<bool>,
-    /// Whether the server's certificate is not checked.
+    /// Whether to skip verification of the server's TLS certificate.
     #[wire("tls/insecureSkipVerify")]
     pub insecure_skip_verify: Option<bool>,
-    /// The client's key, in PEM.
+    /// The PEM-encoded client private key.
     #[wire("tls/key")]
     pub key: Option<Secret>,
 }
 
-/// OCI registries of AWS (ECR).
+/// Manages OCI registries in Amazon ECR.
 #[calls(ecr_registries, noun = "ecr_registry")]
 impl EcrRegistries {
-    /// One registry.
+    /// Gets an ECR registry.
     ///
-    /// Mirrors `GET /v1/registries/oci/{uid}/ecr`.
+    /// Calls `GET /v1/registries/oci/{uid}/ecr`.
     #[get("/v1/registries/oci/{uid}/ecr")]
     pub async fn get(&self, #[of(EcrRegistry)] uid: &str) -> Result<EcrRegistry, Error>;
 
-    /// Has the server try a registry. Nothing is stored.
+    /// Validates a registry's endpoint and credentials without saving them.
     ///
-    /// Mirrors `POST /v1/registries/oci/ecr/validate`.
+    /// Calls `POST /v1/registries/oci/ecr/validate`.
     #[post("/v1/registries/oci/ecr/validate", reading)]
     pub async fn validate(&self, registry: &EcrRegistryCheck) -> Result<(), Error>;
 
-    /// Adds a registry and returns its uid.
+    /// Adds a registry and returns its UID.
     ///
-    /// Mirrors `POST /v1/registries/oci/ecr`.
+    /// Calls `POST /v1/registries/oci/ecr`.
     #[post("/v1/registries/oci/ecr", answer = "uid")]
     pub async fn create(
         &self,
@@ -178,7 +178,7 @@ impl EcrRegistries {
 
     /// Replaces a registry's settings.
     ///
-    /// Mirrors `PUT /v1/registries/oci/{uid}/ecr`.
+    /// Calls `PUT /v1/registries/oci/{uid}/ecr`.
     #[put("/v1/registries/oci/{uid}/ecr")]
     pub async fn update(
         &self,
@@ -188,27 +188,28 @@ impl EcrRegistries {
 
     /// Removes a registry.
     ///
-    /// Mirrors `DELETE /v1/registries/oci/{uid}/ecr`.
+    /// Calls `DELETE /v1/registries/oci/{uid}/ecr`.
     #[delete("/v1/registries/oci/{uid}/ecr")]
     pub async fn delete(&self, #[of(EcrRegistry)] uid: &str) -> Result<(), Error>;
 
-    /// Has the packs read again; see [`EcrRegistries::wait_synced`].
+    /// Starts synchronizing the registry's packs. Use [`EcrRegistries::wait_synced`] to wait for the result.
     ///
-    /// Mirrors `POST /v1/registries/oci/{uid}/ecr/sync`.
+    /// Calls `POST /v1/registries/oci/{uid}/ecr/sync`.
     #[post("/v1/registries/oci/{uid}/ecr/sync", idempotent)]
     pub async fn sync(&self, #[of(EcrRegistry)] uid: &str) -> Result<(), Error>;
 
-    /// How far the packs have been read.
+    /// Gets the synchronization status of the registry.
     ///
-    /// Mirrors `GET /v1/registries/oci/{uid}/ecr/sync/status`.
+    /// Calls `GET /v1/registries/oci/{uid}/ecr/sync/status`.
     #[get("/v1/registries/oci/{uid}/ecr/sync/status")]
     pub async fn sync_status(&self, #[of(EcrRegistry)] uid: &str) -> Result<RegistrySync, Error>;
 
-    /// Waits until the packs have been read.
+    /// Waits until the registry has finished synchronizing.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_synced(
         &self,
         #[of(EcrRegistry)] uid: &str,

@@ -1,4 +1,4 @@
-//! Events of a cluster.
+//! Cluster events.
 
 use std::time::Duration;
 
@@ -23,50 +23,50 @@ const OVERLAP: i64 = 60_000;
 /// More events than that in such a time are not compared.
 const SEEN: usize = 500;
 
-/// Something that happened. Mirrors `v1Event`.
+/// An event in a cluster's event log. Mirrors `v1Event`.
 #[model]
 pub struct Event {
-    /// Name, uid and time.
+    /// The event's metadata, including its name, UID and timestamp.
     pub metadata: Metadata,
-    /// How grave it is; a free word.
+    /// The severity, as a free-form string.
     pub severity: String,
-    /// One word for why.
+    /// A short machine-readable reason for the event.
     pub reason: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// What it happened to.
+    /// The object that the event is about.
     pub involved_object: Option<Reference>,
-    /// The cluster that it belongs to.
+    /// The cluster that the event belongs to.
     pub related_object: Option<Reference>,
-    /// Who says so.
+    /// The component that reported the event.
     pub source: Option<EventSource>,
 }
 
-/// Who tells of an event. Mirrors `v1EventSource`.
+/// The component that reported an event. Mirrors `v1EventSource`.
 #[model]
 pub struct EventSource {
-    /// The component.
+    /// The name of the reporting component.
     pub component: String,
-    /// Its host.
+    /// The host that the component runs on.
     pub host: String,
 }
 
-/// Which events to list, and in which order.
+/// Filter and sort options for listing events.
 #[options(filter)]
 pub struct EventFilter {
-    /// A condition like `severity=Error`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `severity=Error`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.creationTimestamp=1`; `-1` means descending.
+    /// The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
 impl EventFilter {
-    /// The newest first.
+    /// Creates a filter that sorts events newest first.
     pub fn newest_first() -> Self {
         Self::default().order_by(NEWEST_FIRST)
     }
@@ -74,17 +74,18 @@ impl EventFilter {
 
 #[calls(noun = "event")]
 impl ClusterHandle {
-    /// The cluster's events, page by page; the server keeps the last 1000.
+    /// Lists the cluster's events, one page at a time. Palette keeps the most recent 1000 events. For a gateway's
+    /// events, use the cluster that the gateway runs on.
     ///
-    /// Mirrors `GET /v1/events/components/spectrocluster/{uid}`. A gateway's events are those of the cluster that it
-    /// runs on.
+    /// Calls `GET /v1/events/components/spectrocluster/{uid}`.
     #[get("/v1/events/components/spectrocluster/{uid}", called = "list")]
     pub fn events(&self, filter: &EventFilter) -> Pager<Event>;
 
-    /// The cluster's events, the oldest first, and then each as it happens, without end. Each comes once.
+    /// Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
+    /// exactly once.
     ///
     /// # Errors
-    /// As any call, in place of an element; then the stream has ended.
+    /// If a request fails, the stream yields the error and ends.
     #[paged_by(newer_events)]
     pub fn follow_events(&self) -> Pager<Event> {
         let cluster = self.clone();

@@ -1,20 +1,20 @@
-//! What backups, restores, scans and collected logs have in common: who asked, and how far they are.
+//! Types shared by backups, restores, scans and log collection.
 
 use sdk_transport::{Error, ErrorKind, Observation, definition::model};
 
-/// Who asked for something. Mirrors `v1ClusterFeatureActor`.
+/// The user or system component that requested an operation. Mirrors `v1ClusterFeatureActor`.
 #[model]
 pub struct Actor {
-    /// `user` or `system`.
+    /// The type of actor: `user` or `system`.
     pub actor_type: String,
-    /// The uid.
+    /// The UID of the actor.
     pub uid: String,
 }
 
-/// When something is done by itself. Mirrors `v1ClusterFeatureSchedule`.
+/// The schedule of a recurring backup or scan. Mirrors `v1ClusterFeatureSchedule`.
 #[model]
 pub struct Schedule {
-    /// When, in cron's syntax.
+    /// The schedule, as a cron expression.
     #[wire("scheduledRunTime")]
     pub cron: String,
 }

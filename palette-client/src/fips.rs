@@ -1,4 +1,4 @@
-//! FIPS: whether a tenant may use what does not comply with it.
+//! The tenant's FIPS settings.
 
 use sdk_transport::{
     Error,
@@ -7,61 +7,61 @@ use sdk_transport::{
 
 use crate::TenantSettings;
 
-/// Whether something that does not comply with FIPS may be used. Mirrors `v1NonFipsConfig.mode`.
+/// Whether a feature that is not FIPS-compliant is allowed. Mirrors `v1NonFipsConfig.mode`.
 #[open_enum]
 pub enum NonFipsMode {
-    /// It may.
+    /// Non-FIPS use is allowed.
     Enabled = "nonFipsEnabled",
-    /// It may not.
+    /// Non-FIPS use is not allowed.
     Disabled = "nonFipsDisabled",
 }
 
-/// Whether something that does not comply with FIPS may be used. Mirrors `v1NonFipsConfig`.
+/// The non-FIPS setting for one category of features. Mirrors `v1NonFipsConfig`.
 #[model]
 pub struct NonFipsSetting {
-    /// Whether it may.
+    /// Whether non-FIPS use is allowed.
     pub mode: Option<NonFipsMode>,
 }
 
-/// What may be used although it does not comply with FIPS. Mirrors `v1FipsSettings`.
+/// The categories in which the tenant allows non-FIPS features. Mirrors `v1FipsSettings`.
 #[model]
 pub struct FipsSettings {
-    /// Features of clusters, such as backups and scans.
+    /// Whether non-FIPS cluster features, such as backups and scans, are allowed.
     #[wire("fipsClusterFeatureConfig")]
     pub cluster_features: Option<NonFipsSetting>,
-    /// The import of clusters.
+    /// Whether importing non-FIPS clusters is allowed.
     #[wire("fipsClusterImportConfig")]
     pub cluster_imports: Option<NonFipsSetting>,
-    /// Packs.
+    /// Whether non-FIPS packs are allowed.
     #[wire("fipsPackConfig")]
     pub packs: Option<NonFipsSetting>,
 }
 
-/// What may be used although it does not comply with FIPS. Mirrors `v1FipsSettings`.
+/// The categories in which to allow non-FIPS features. Mirrors `v1FipsSettings`.
 #[options]
 pub struct FipsOptions {
-    /// Features of clusters, such as backups and scans.
+    /// Whether non-FIPS cluster features, such as backups and scans, are allowed.
     #[wire("fipsClusterFeatureConfig/mode")]
     pub cluster_features: Option<NonFipsMode>,
-    /// The import of clusters.
+    /// Whether importing non-FIPS clusters is allowed.
     #[wire("fipsClusterImportConfig/mode")]
     pub cluster_imports: Option<NonFipsMode>,
-    /// Packs.
+    /// Whether non-FIPS packs are allowed.
     #[wire("fipsPackConfig/mode")]
     pub packs: Option<NonFipsMode>,
 }
 
 #[calls(noun = "tenant", part = "fips")]
 impl TenantSettings {
-    /// What may be used although it does not comply with FIPS.
+    /// Gets the tenant's settings for non-FIPS features.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/preferences/fips`.
+    /// Calls `GET /v1/tenants/{tenantUid}/preferences/fips`.
     #[get("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]
     pub async fn fips(&self) -> Result<FipsSettings, Error>;
 
-    /// Says what may be used although it does not comply with FIPS.
+    /// Sets which non-FIPS features the tenant allows.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/preferences/fips`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
     #[put("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]
     pub async fn set_fips(&self, options: &FipsOptions) -> Result<(), Error>;
 }

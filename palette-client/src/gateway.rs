@@ -1,4 +1,4 @@
-//! Private cloud gateways, which join Palette to a MAAS region. On the wire they are overlords.
+//! Private Cloud Gateways (PCGs), which connect Palette to a MAAS region. The Palette API calls them overlords.
 
 use sdk_transport::{
     Error, ErrorKind, List, Observation, Secret, WaitOptions,
@@ -15,21 +15,21 @@ use crate::{
 /// The state of a gateway that works; no other value is published.
 const RUNNING: &str = "Running";
 
-/// A private cloud gateway. Mirrors `v1Overlord`.
+/// A Private Cloud Gateway (PCG), which connects Palette to a MAAS region. Mirrors `v1Overlord`.
 #[model(key = "metadata/uid")]
 pub struct Gateway {
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name, uid, annotations.
+    /// The gateway's metadata, including its name, UID and annotations.
     pub metadata: Metadata,
-    /// What it is.
+    /// The specification of the gateway.
     pub spec: GatewaySpec,
-    /// How it is.
+    /// The current status of the gateway.
     pub status: GatewayStatus,
 }
 
 impl Gateway {
-    /// Whether it can take on work: running, and neither inactive nor unready.
+    /// Returns whether the gateway can accept work: it is running and is not reported as inactive or not ready.
     pub fn is_running(&self) -> bool {
         self.status.state == RUNNING && self.status.is_active && self.status.is_ready
     }
@@ -48,146 +48,147 @@ impl Gateway {
     }
 }
 
-/// What a gateway is. Mirrors `v1OverloadSpec`.
+/// The specification of a gateway. Mirrors `v1OverloadSpec`.
 #[model]
 pub struct GatewaySpec {
-    /// The cloud account that was made for it.
+    /// The UID of the gateway's own cloud account.
     pub cloud_account_uid: String,
-    /// The cluster that it runs on; its events and profile updates are read with this uid.
+    /// The UID of the cluster that the gateway runs on. Use it to read the gateway's events and profile updates.
     pub spectro_cluster_uid: String,
-    /// The tenant.
+    /// The UID of the tenant that owns the gateway.
     pub tenant_uid: String,
-    /// Its address.
+    /// The IP address of the gateway.
     pub ip_address: String,
-    /// Its pools of fixed addresses.
+    /// The gateway's pools of static IP addresses.
     pub ip_pools: Vec<IpPool>,
-    /// Whether it runs on a cluster that the user brought.
+    /// Whether the gateway runs on an existing cluster that the user provided.
     pub is_self_hosted: bool,
-    /// Whether it belongs to Palette itself.
+    /// Whether this is a system gateway, which belongs to Palette itself.
     pub is_system: bool,
 }
 
-/// How a gateway is. Mirrors `v1OverloadStatus`.
+/// The status of a gateway. Mirrors `v1OverloadStatus`.
 #[model]
 pub struct GatewayStatus {
-    /// A free word; `Running` is the only published one.
+    /// The state of the gateway, as a free-form string. `Running` is the only documented value.
     pub state: String,
-    /// Whether it is connected.
+    /// Whether the gateway is connected to Palette.
     pub is_active: bool,
-    /// Whether it is ready.
+    /// Whether the gateway is ready.
     pub is_ready: bool,
-    /// Its cluster's health.
+    /// The health of the cluster that the gateway runs on.
     pub health: Option<Health>,
-    /// Whether an update waits for approval.
+    /// Shows whether an update is waiting for approval.
     pub notifications: Option<PendingNotifications>,
-    /// Commands to install it on a cluster that the user brought.
+    /// The `kubectl` commands that install a self-hosted gateway on an existing cluster.
     pub kubectl_commands: Vec<String>,
 }
 
-/// Whether something waits for the user. Mirrors `v1ClusterNotificationStatus`.
+/// Shows whether a cluster or gateway has notifications that need attention. Mirrors `v1ClusterNotificationStatus`.
 #[model]
 pub struct PendingNotifications {
-    /// Whether there is a notification, e.g. of an update.
+    /// Whether a notification is pending, for example about an update.
     pub is_available: bool,
-    /// Whether a template's variables are being resolved.
+    /// Whether cluster template variables are still waiting to be resolved.
     pub is_template_variable_resolution_pending: bool,
 }
 
-/// The cloud account that a gateway brings along. Mirrors `v1OverlordMaasAccountCreate`.
+/// Settings for creating a gateway's own cloud account. Mirrors `v1OverlordMaasAccountCreate`.
 #[options]
 pub struct GatewayAccountOptions {
-    /// How the gateway reaches MAAS.
+    /// The MAAS endpoint and API key that the gateway uses.
     #[wire("account")]
     pub credentials: MaasCredentials,
-    /// The name; that of the gateway is usual.
+    /// The name of the cloud account. This is usually the gateway's name.
     pub name: String,
-    /// Whether all projects may use it.
+    /// Whether all projects can use the cloud account.
     #[wire("shareWithProjects")]
     pub share_with_projects: Option<bool>,
 }
 
-/// What to change of a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`.
+/// The fields to update on a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`.
 #[options]
 pub struct UpdateGatewayAccount {
-    /// How the gateway reaches MAAS. The key has to be given every time.
+    /// The MAAS endpoint and API key that the gateway uses. Include the key in every update.
     #[wire("account")]
     pub credentials: MaasCredentials,
-    /// Whether all projects may use it.
+    /// Whether all projects can use the cloud account.
     #[wire("shareWithProjects")]
     pub share_with_projects: Option<bool>,
 }
 
-/// The cluster that a gateway is to run on. Mirrors `v1OverlordMaasCloudConfig`.
+/// The configuration of the cluster that a gateway runs on. Mirrors `v1OverlordMaasCloudConfig`.
 #[options]
 pub struct GatewayConfigOptions {
-    /// The DNS domain in MAAS.
+    /// The MAAS DNS domain.
     #[wire("clusterConfig/domain")]
     pub domain: String,
-    /// Whether the nodes are made hosts of LXD machines.
+    /// Whether to set up the nodes as hosts for LXD virtual machines.
     #[wire("clusterConfig/enableLxdVm")]
     pub enable_lxd_vm: Option<bool>,
-    /// NTP servers in place of the image's.
+    /// NTP servers that override those in the OS image.
     #[wire("clusterConfig/ntpServers")]
     pub ntp_servers: Vec<String>,
-    /// SSH keys of the user `spectro`.
+    /// The SSH public keys to install for the `spectro` user on each node.
     #[wire("clusterConfig/sshKeys")]
     pub ssh_keys: Vec<String>,
-    /// Whether nodes have fixed addresses.
+    /// Whether nodes get static IP addresses.
     #[wire("clusterConfig/staticIp")]
     pub static_ip: Option<bool>,
-    /// YAML that overrides settings of Cluster API. Newer servers only.
+    /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("clusterConfig/overrideClusterAPIConfig")]
     pub cluster_api_configuration: Option<String>,
-    /// The gateway's profile ([`GatewayHandle::cluster_profile`]) with values of one's own: proxies, pod and service ranges.
+    /// The gateway's profile (see [`GatewayHandle::cluster_profile`]) with your own values, such as proxies and the pod
+    /// and service CIDRs.
     #[wire("clusterProfiles")]
     pub profiles: Vec<ProfileOptions>,
-    /// How the cluster is managed.
+    /// The management settings of the gateway's cluster.
     #[wire("clusterSettings")]
     pub settings: Option<ClusterSettings>,
-    /// The availability zones in MAAS.
+    /// The MAAS availability zones to allocate machines from.
     #[wire("machineConfig/azs")]
     pub zones: Vec<String>,
-    /// CPU cores that a machine must have at least; 4 are needed.
+    /// Minimum number of CPU cores for each machine. A gateway needs 4.
     #[wire("machineConfig/instanceType/minCPU")]
     pub min_cpu: Option<u32>,
-    /// Disk that a machine must have at least, in GiB; 60 are needed.
+    /// Minimum disk size for each machine, in GiB. A gateway needs 60.
     #[wire("machineConfig/instanceType/minDiskSizeInGB")]
     pub min_disk_gib: Option<u32>,
-    /// Memory that a machine must have at least, in MiB; 8192 are needed.
+    /// Minimum memory for each machine, in MiB. A gateway needs 8192.
     #[wire("machineConfig/instanceType/minMemInMB")]
     pub min_memory_mib: Option<u32>,
-    /// The network, with fixed addresses.
+    /// The network settings, for nodes with static IP addresses.
     #[wire("machineConfig/network")]
     pub network: Option<NodePoolNetworkOptions>,
-    /// The resource pool in MAAS.
+    /// The MAAS resource pool to allocate machines from.
     #[wire("machineConfig/resourcePool")]
     pub resource_pool: Option<String>,
-    /// Whether its nodes are LXD machines.
+    /// Whether the nodes are LXD virtual machines.
     #[wire("machineConfig/useLxdVm")]
     pub use_lxd_vm: Option<bool>,
-    /// The number of nodes: 1 or 3. It can grow, and never shrink.
+    /// The number of nodes: 1 or 3. A gateway can scale up but not down.
     pub size: u32,
 }
 
-/// The tenant's private cloud gateways.
+/// Lists, registers and migrates the tenant's Private Cloud Gateways.
 #[calls(gateways, noun = "gateway")]
 impl Gateways {
-    /// All of them.
+    /// Lists all gateways.
     ///
-    /// Mirrors `GET /v1/overlords`.
+    /// Calls `GET /v1/overlords`.
     #[get("/v1/overlords", tenant)]
     pub async fn list(&self) -> Result<List<Gateway>, Error>;
 
-    /// One gateway, by its uid or its name.
+    /// Gets a gateway by UID or name.
     ///
-    /// Mirrors `GET /v1/overlords/{uid}`.
+    /// Calls `GET /v1/overlords/{uid}`.
     #[get("/v1/overlords/{uid}", tenant)]
     pub async fn get(&self, #[of(Gateway)] uid: &str) -> Result<Gateway, Error>;
 
-    /// The one with exactly this name.
+    /// Finds a gateway by exact name.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a gateway with this name.
     pub async fn find(&self, name: &str) -> Result<Gateway, Error> {
         let found = self.called(name).await?.complete()?;
         let mut found = found.into_iter();
@@ -198,9 +199,9 @@ impl Gateways {
     #[get("/v1/overlords", tenant, called = "find")]
     async fn called(&self, name: &str) -> Result<List<Gateway>, Error>;
 
-    /// A code with which a new gateway joins the tenant. It is a secret.
+    /// Gets a pairing code for registering a new gateway with the tenant. The code is a secret.
     ///
-    /// Mirrors `GET /v1/overlords/pairing/code`.
+    /// Calls `GET /v1/overlords/pairing/code`.
     #[get(
         "/v1/overlords/pairing/code?cloudType=maas",
         tenant,
@@ -208,29 +209,30 @@ impl Gateways {
     )]
     pub async fn pairing_code(&self) -> Result<Secret, Error>;
 
-    /// What to apply to a cluster (`kubectl apply -f`) that then becomes a gateway: YAML with secrets in it.
+    /// Gets the manifest that installs a gateway on a cluster. Apply it with `kubectl apply -f`. The YAML contains
+    /// secrets.
     ///
-    /// Mirrors `GET /v1/overlords/maas/manifest`.
+    /// Calls `GET /v1/overlords/maas/manifest`.
     #[get("/v1/overlords/maas/manifest", tenant, answer = "manifest")]
     pub async fn manifest(
         &self,
         #[wire("pairingCode")] pairing_code: &Secret,
     ) -> Result<Secret, Error>;
 
-    /// Announces a gateway that is to run on a cluster of one's own, and answers what to run there.
+    /// Registers a self-hosted gateway and returns the commands that install it on your cluster.
     ///
-    /// Mirrors `POST /v1/pcg/selfHosted`.
+    /// Calls `POST /v1/pcg/selfHosted`.
     #[post("/v1/pcg/selfHosted", tenant)]
     pub async fn create_self_hosted(
         &self,
         options: &SelfHostedGatewayOptions,
     ) -> Result<SelfHostedGateway, Error>;
 
-    /// Hands all clusters and accounts of one gateway to another. It cannot be undone.
+    /// Moves all clusters and cloud accounts from one gateway to another. This cannot be undone.
     ///
-    /// Both must run, and reach the same MAAS.
+    /// Both gateways must be running and connected to the same MAAS.
     ///
-    /// Mirrors `POST /v1/overlords/migrate`.
+    /// Calls `POST /v1/overlords/migrate`.
     #[post("/v1/overlords/migrate", tenant)]
     pub async fn migrate(
         &self,
@@ -243,57 +245,59 @@ impl Gateways {
     ) -> Result<(), Error>;
 }
 
-/// A gateway on a cluster of one's own. Mirrors `v1PcgSelfHostedParams`.
+/// Settings for a self-hosted gateway, which runs on an existing cluster. Mirrors `v1PcgSelfHostedParams`.
 #[options]
 pub struct SelfHostedGatewayOptions {
-    /// The cloud that it is for, e.g. `maas`.
+    /// The cloud type that the gateway serves, such as `maas`.
     #[wire("cloudType")]
     pub cloud_type: String,
     /// The gateway's name.
     pub name: String,
 }
 
-/// A gateway that is to run on a cluster of one's own. Mirrors `v1PcgServiceKubectlCommands`.
+/// A newly registered self-hosted gateway, with its installation commands. Mirrors `v1PcgServiceKubectlCommands`.
 #[model]
 pub struct SelfHostedGateway {
-    /// The commands to run there.
+    /// The `kubectl` commands that install the gateway on your cluster.
     pub kubectl_commands: Vec<String>,
-    /// The gateway's uid.
+    /// The UID of the gateway.
     #[wire("overlordUid")]
     pub gateway_uid: String,
 }
 
-/// One private cloud gateway, by its uid.
+/// Operates on one Private Cloud Gateway, identified by UID or name.
+///
+/// Use the handle to configure, update and delete the gateway, and to validate MAAS credentials through it.
 ///
 /// ```no_run
 /// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
 /// let gateway = palette.gateway("lab-gateway");
 /// for cluster in gateway.clusters().await? {
-///     println!("{} needs it", cluster.metadata.name);
+///     println!("{} depends on this gateway", cluster.metadata.name);
 /// }
 /// # Ok(())
 /// # }
 /// ```
 #[calls(gateway(#[of(Gateway)] uid), noun = "gateway")]
 impl GatewayHandle {
-    /// The gateway.
+    /// Gets the gateway.
     ///
-    /// Mirrors `GET /v1/overlords/{uid}`.
+    /// Calls `GET /v1/overlords/{uid}`.
     #[get("/v1/overlords/{uid}", tenant)]
     pub async fn get(&self) -> Result<Gateway, Error>;
 
-    /// Gives the gateway another name.
+    /// Renames the gateway.
     ///
-    /// Mirrors `PUT /v1/overlords/{uid}/metadata`.
+    /// Calls `PUT /v1/overlords/{uid}/metadata`.
     #[put("/v1/overlords/{uid}/metadata", tenant, body = "metadata")]
     pub async fn rename(&self, name: &str) -> Result<(), Error>;
 
-    /// Has the gateway try these MAAS credentials. Nothing is stored.
+    /// Validates MAAS credentials through the gateway without saving them.
     ///
-    /// Mirrors `POST /v1/overlords/maas/{uid}/account/validate`.
+    /// Calls `POST /v1/overlords/maas/{uid}/account/validate`.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) with the gateway's reason if MAAS does not accept them.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest), with the reason from the gateway, if MAAS rejects the credentials.
     #[post(
         "/v1/overlords/maas/{uid}/account/validate",
         reading,
@@ -302,46 +306,45 @@ impl GatewayHandle {
     )]
     pub async fn validate_account(&self, credentials: &MaasCredentials) -> Result<(), Error>;
 
-    /// Makes the gateway's own cloud account and returns its uid.
+    /// Creates the gateway's own cloud account and returns its UID.
     ///
-    /// Mirrors `POST /v1/overlords/maas/{uid}/account`.
+    /// Calls `POST /v1/overlords/maas/{uid}/account`.
     #[post("/v1/overlords/maas/{uid}/account", tenant, answer = "uid")]
     pub async fn create_account(&self, options: &GatewayAccountOptions) -> Result<String, Error>;
 
-    /// Changes the gateway's own cloud account.
+    /// Updates the gateway's own cloud account.
     ///
-    /// Mirrors `PUT /v1/overlords/maas/{uid}/account`.
+    /// Calls `PUT /v1/overlords/maas/{uid}/account`.
     #[put("/v1/overlords/maas/{uid}/account", tenant)]
     pub async fn update_account(&self, options: &UpdateGatewayAccount) -> Result<(), Error>;
 
-    /// The profile that a gateway's cluster is made of; its packs hold what can be set.
+    /// Gets the cluster profile for the gateway's cluster. Its pack values show the settings that you can override.
     ///
-    /// Mirrors `GET /v1/overlords/maas/{uid}/clusterprofile`.
+    /// Calls `GET /v1/overlords/maas/{uid}/clusterprofile`.
     #[get("/v1/overlords/maas/{uid}/clusterprofile", tenant)]
     pub async fn cluster_profile(&self) -> Result<ClusterProfile, Error>;
 
-    /// Has Palette make the cluster that the gateway runs on, and returns its uid; see [`GatewayHandle::wait_running`].
+    /// Starts provisioning the gateway's cluster and returns its UID. Use [`GatewayHandle::wait_running`] to wait for
+    /// the result.
     ///
-    /// Mirrors `POST /v1/overlords/maas/{uid}/cloudconfig`.
+    /// Calls `POST /v1/overlords/maas/{uid}/cloudconfig`.
     #[post("/v1/overlords/maas/{uid}/cloudconfig", tenant, answer = "uid")]
     pub async fn create_config(&self, options: &GatewayConfigOptions) -> Result<String, Error>;
 
-    /// Replaces what the gateway's cluster is to be, e.g. after a failure or to let it grow from 1 to 3 nodes.
+    /// Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
+    /// nodes.
     ///
-    /// Mirrors `PUT /v1/overlords/maas/{uid}/cloudconfig`.
+    /// Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
     #[put("/v1/overlords/maas/{uid}/cloudconfig", tenant)]
     pub async fn update_config(&self, options: &GatewayConfigOptions) -> Result<(), Error>;
 
-    /// Lets go of everything that the gateway has in MAAS, so that it can be set up again.
+    /// Resets the gateway so that it can be set up again. The gateway gives up all of its resources in MAAS.
     ///
-    /// Mirrors `PUT /v1/overlords/{uid}/reset`.
+    /// Calls `PUT /v1/overlords/{uid}/reset`.
     #[put("/v1/overlords/{uid}/reset", tenant)]
     pub async fn reset(&self) -> Result<(), Error>;
 
-    /// The clusters that need the gateway, in all projects that the key may see.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Lists the clusters that depend on the gateway. Covers all projects that your API key can see.
     pub async fn clusters(&self) -> Result<Vec<ClusterSummary>, Error> {
         let all = self.client.tenant().clusters();
         let all = all.list(&ClusterFilter::default()).collect_all().await?;
@@ -353,10 +356,11 @@ impl GatewayHandle {
         Ok(found)
     }
 
-    /// Deletes the gateway unless clusters need it. Its own machines stay in MAAS and have to be released there.
+    /// Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them in
+    /// MAAS.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) names the clusters that need it, and as any call.
+    /// [`StateConflict`](ErrorKind::StateConflict) if clusters depend on the gateway. The error names them.
     pub async fn delete(&self) -> Result<(), Error> {
         let clusters = self.clusters().await?;
         if clusters.is_empty() {
@@ -376,16 +380,14 @@ impl GatewayHandle {
         .with_operation("gateway.delete"))
     }
 
-    /// Deletes the gateway although clusters may need it: they go on running, and Palette can no longer change them.
+    /// Deletes the gateway even if clusters depend on it. Those clusters keep running, but Palette can no longer change
+    /// them.
     ///
-    /// Mirrors `DELETE /v1/overlords/{uid}`.
+    /// Calls `DELETE /v1/overlords/{uid}`.
     #[delete("/v1/overlords/{uid}", tenant)]
     pub async fn delete_in_use(&self) -> Result<(), Error>;
 
-    /// What an update would change of the cluster that the gateway runs on; nothing if there is none.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Lists the pending profile updates for the gateway's cluster. The list is empty if there are none.
     pub async fn updates(&self) -> Result<Vec<ClusterProfileTemplate>, Error> {
         match self.get().await?.spec.spectro_cluster_uid.as_str() {
             "" => Ok(Vec::new()),
@@ -399,11 +401,8 @@ impl GatewayHandle {
         }
     }
 
-    /// Approves the updates that wait, and returns how many there were. The gateway may be away while they are carried
-    /// out; new clusters wait for it.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
+    /// update, and new clusters wait until it is back.
     pub async fn apply_updates(&self) -> Result<u32, Error> {
         match self.get().await?.spec.spectro_cluster_uid.as_str() {
             "" => Ok(0),
@@ -417,10 +416,11 @@ impl GatewayHandle {
         }
     }
 
-    /// Waits until the gateway can take on work: running, connected and ready.
+    /// Waits until the gateway is running, connected and ready.
     ///
     /// # Errors
-    /// [`Timeout`](ErrorKind::Timeout) with what was last seen, [`Cancelled`](ErrorKind::Cancelled), and as any call.
+    /// [`Timeout`](ErrorKind::Timeout), with the last observed state, if the wait times out.
+    /// [`Cancelled`](ErrorKind::Cancelled) if it is cancelled.
     pub async fn wait_running(&self, options: &WaitOptions) -> Result<Gateway, Error> {
         let subject = format!("gateway {} running", self.uid);
         let poll = || async {

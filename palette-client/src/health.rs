@@ -5,34 +5,34 @@ use sdk_transport::definition::model;
 
 use crate::Reference;
 
-/// How a cluster or a gateway feels. Mirrors `v1SpectroClusterHealthStatus`.
+/// The health of a cluster or gateway. Mirrors `v1SpectroClusterHealthStatus`.
 #[model]
 pub struct Health {
-    /// `Healthy` or `UnHealthy`, in varying spelling; absent while it is being provisioned.
+    /// The health state: `Healthy` or `UnHealthy`, in varying capitalization. Absent during provisioning.
     pub state: String,
-    /// What is wrong.
+    /// The problems that affect health.
     pub conditions: Vec<HealthCondition>,
-    /// When its agent last reported.
+    /// When the Palette agent last sent a heartbeat.
     pub last_heart_beat_timestamp: Option<Timestamp>,
-    /// The agent's version.
+    /// The version of the Palette agent.
     pub agent_version: String,
 }
 
 impl Health {
-    /// Whether the state is `Healthy`, in any spelling.
+    /// Returns whether the state is `Healthy`, ignoring case.
     pub fn is_healthy(&self) -> bool {
         self.state.eq_ignore_ascii_case("healthy")
     }
 }
 
-/// One thing that is wrong. Mirrors `v1SpectroClusterHealthCondition`.
+/// A problem that affects the health of a cluster or gateway. Mirrors `v1SpectroClusterHealthCondition`.
 #[model]
 pub struct HealthCondition {
-    /// What it is about.
+    /// The type of the problem.
     #[wire("type")]
     pub kind: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// Whom it concerns.
+    /// The object that has the problem.
     pub related_object: Option<Reference>,
 }

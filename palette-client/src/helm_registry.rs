@@ -1,4 +1,4 @@
-//! Registries of Helm charts.
+//! Helm chart registries.
 
 use std::collections::BTreeMap;
 
@@ -9,220 +9,220 @@ use sdk_transport::{
 
 use crate::{Metadata, RegistryAuth, RegistryAuthOptions, RegistrySync};
 
-/// Whose registries are meant.
+/// The scope of the registries to list.
 #[open_enum]
 pub enum RegistryScope {
-    /// Palette's own.
+    /// Only Palette's system registries.
     System = "system",
-    /// The tenant's.
+    /// Only the tenant's registries.
     Tenant = "tenant",
-    /// Both.
+    /// Both system and tenant registries.
     All = "all",
 }
 
-/// A registry of Helm charts. Mirrors `v1HelmRegistry`.
+/// A Helm chart registry. Mirrors `v1HelmRegistry`.
 #[model(key = "metadata/uid", names(crate::Registry))]
 pub struct HelmRegistry {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The Helm registry's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the Helm registry.
     pub spec: HelmRegistrySpec,
-    /// How it is.
+    /// The current status of the Helm registry.
     pub status: HelmRegistryStatus,
 }
 
-/// Where a registry of Helm charts is. Mirrors `v1HelmRegistrySpec`.
+/// The endpoint and credentials of a Helm registry. Mirrors `v1HelmRegistrySpec`.
 #[model]
 pub struct HelmRegistrySpec {
-    /// How to log in.
+    /// The authentication settings for the registry.
     pub auth: Option<RegistryAuth>,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     pub is_private: bool,
-    /// The name.
+    /// The name of the Helm registry.
     pub name: String,
-    /// The registry's uid.
+    /// The UID of the registry.
     pub registry_uid: String,
-    /// Whom it belongs to.
+    /// The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
     pub scope: String,
 }
 
-/// How far a registry of Helm charts has been read. Mirrors `v1HelmRegistryStatus`.
+/// The synchronization status of a Helm registry. Mirrors `v1HelmRegistryStatus`.
 #[model]
 pub struct HelmRegistryStatus {
-    /// How far it has been read.
+    /// The synchronization status of the registry.
     #[wire("helmSyncStatus")]
     pub sync: Option<RegistrySync>,
 }
 
-/// A registry of Helm charts in a list. Mirrors `v1HelmRegistrySummary`.
+/// A summary of a Helm registry, as returned by list calls. Mirrors `v1HelmRegistrySummary`.
 #[model(key = "metadata/uid", names(HelmRegistry, crate::Registry))]
 pub struct HelmRegistrySummary {
-    /// Name and uid.
+    /// The Helm registry's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the Helm registry.
     pub spec: HelmRegistrySummarySpec,
-    /// How it is.
+    /// The current status of the Helm registry.
     pub status: RegistrySummaryStatus,
 }
 
-/// Where a listed registry of Helm charts is. Mirrors `v1HelmRegistrySpecSummary`.
+/// The endpoint and scope in a Helm registry summary. Mirrors `v1HelmRegistrySpecSummary`.
 #[model]
 pub struct HelmRegistrySummarySpec {
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     pub is_private: bool,
-    /// Whom it belongs to.
+    /// The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
     pub scope: String,
 }
 
-/// How far a listed registry has been read. Mirrors `v1HelmRegistryStatusSummary`.
+/// The synchronization status in a registry summary. Mirrors `v1HelmRegistryStatusSummary`.
 #[model]
 pub struct RegistrySummaryStatus {
-    /// How far it has been read.
+    /// The synchronization status of the registry.
     pub sync: Option<RegistrySync>,
 }
 
-/// A registry of Helm charts as it is to be. Mirrors `v1HelmRegistryEntity`.
+/// Settings for a new Helm registry. Mirrors `v1HelmRegistryEntity`.
 #[options]
 pub struct HelmRegistryOptions {
-    /// Annotations.
+    /// The annotations of the Helm registry.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the Helm registry. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the Helm registry.
     #[wire("metadata/name")]
     pub name: String,
-    /// How to log in.
+    /// The authentication settings for the registry.
     #[wire("spec/auth")]
     pub auth: RegistryAuthOptions,
-    /// The charts to read; all if there are none.
+    /// The charts to synchronize. Empty means all charts.
     #[wire("spec/createOption/charts")]
     pub charts: Vec<HelmChartOptions>,
-    /// Whether the charts are not read yet.
+    /// Whether to skip the initial synchronization of charts.
     #[wire("spec/createOption/skipSync")]
     pub skip_sync: Option<bool>,
-    /// The address.
+    /// The endpoint URL of the registry.
     #[wire("spec/endpoint")]
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     #[wire("spec/isPrivate")]
     pub is_private: Option<bool>,
-    /// Whom it belongs to.
+    /// The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
     #[wire("spec/scope")]
     pub scope: Option<String>,
 }
 
-/// A Helm chart. Mirrors `v1HelmChartOption`.
+/// A Helm chart to synchronize from a registry. Mirrors `v1HelmChartOption`.
 #[options]
 pub struct HelmChartOptions {
-    /// The name.
+    /// The name of the Helm chart.
     pub name: Option<String>,
-    /// The version.
+    /// The version of the Helm chart.
     pub version: Option<String>,
 }
 
-/// A registry of Helm charts as it is to be. Mirrors `v1HelmRegistry`.
+/// The desired configuration of an existing Helm registry. Mirrors `v1HelmRegistry`.
 #[options]
 pub struct UpdateHelmRegistry {
-    /// Annotations.
+    /// The annotations of the Helm registry.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the Helm registry. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the Helm registry.
     #[wire("metadata/name")]
     pub name: String,
-    /// How to log in.
+    /// The authentication settings for the registry.
     #[wire("spec/auth")]
     pub auth: RegistryAuthOptions,
-    /// The address.
+    /// The endpoint URL of the registry.
     #[wire("spec/endpoint")]
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     #[wire("spec/isPrivate")]
     pub is_private: Option<bool>,
-    /// Whom it belongs to.
+    /// The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
     #[wire("spec/scope")]
     pub scope: Option<String>,
 }
 
-/// A registry of Helm charts to try. Mirrors `v1HelmRegistrySpec`.
+/// The Helm registry settings to validate. Mirrors `v1HelmRegistrySpec`.
 #[options]
 pub struct HelmRegistryCheck {
-    /// How to log in.
+    /// The authentication settings for the registry.
     pub auth: RegistryAuthOptions,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     #[wire("isPrivate")]
     pub is_private: Option<bool>,
-    /// Whom it belongs to.
+    /// The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
     pub scope: Option<String>,
 }
 
-/// Which registries to list, and in which order.
+/// Filter and sort options for listing registries.
 #[options(filter)]
 pub struct RegistryFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
-    /// Whose registries.
+    /// Whether to list system registries, tenant registries or both.
     #[wire("?scope")]
     pub scope: Option<RegistryScope>,
 }
 
-/// Registries of Helm charts.
+/// Manages Helm chart registries.
 #[calls(helm_registries, noun = "helm_registry")]
 impl HelmRegistries {
-    /// All of them, page by page.
+    /// Lists the Helm registries, one page at a time.
     ///
-    /// Mirrors `GET /v1/registries/helm`.
+    /// Calls `GET /v1/registries/helm`.
     #[get("/v1/registries/helm")]
     pub fn list(&self, filter: &RegistryFilter) -> Pager<HelmRegistry>;
 
-    /// All of them at a glance, page by page.
+    /// Lists summaries of the Helm registries, one page at a time.
     ///
-    /// Mirrors `GET /v1/registries/helm/summary`.
+    /// Calls `GET /v1/registries/helm/summary`.
     #[get("/v1/registries/helm/summary")]
     pub fn summaries(&self, filter: &RegistryFilter) -> Pager<HelmRegistrySummary>;
 
-    /// One registry.
+    /// Gets a Helm registry.
     ///
-    /// Mirrors `GET /v1/registries/helm/{uid}`.
+    /// Calls `GET /v1/registries/helm/{uid}`.
     #[get("/v1/registries/helm/{uid}")]
     pub async fn get(&self, #[of(HelmRegistry)] uid: &str) -> Result<HelmRegistry, Error>;
 
-    /// Has the server try a registry. Nothing is stored.
+    /// Validates a registry's endpoint and credentials without saving them.
     ///
-    /// Mirrors `POST /v1/registries/helm/validate`.
+    /// Calls `POST /v1/registries/helm/validate`.
     #[post("/v1/registries/helm/validate", reading)]
     pub async fn validate(&self, registry: &HelmRegistryCheck) -> Result<(), Error>;
 
-    /// Adds a registry and returns its uid.
+    /// Adds a registry and returns its UID.
     ///
-    /// Mirrors `POST /v1/registries/helm`.
+    /// Calls `POST /v1/registries/helm`.
     #[post("/v1/registries/helm", answer = "uid")]
     pub async fn create(&self, options: &HelmRegistryOptions) -> Result<String, Error>;
 
     /// Replaces a registry's settings.
     ///
-    /// Mirrors `PUT /v1/registries/helm/{uid}`.
+    /// Calls `PUT /v1/registries/helm/{uid}`.
     #[put("/v1/registries/helm/{uid}")]
     pub async fn update(
         &self,
@@ -232,27 +232,28 @@ impl HelmRegistries {
 
     /// Removes a registry.
     ///
-    /// Mirrors `DELETE /v1/registries/helm/{uid}`.
+    /// Calls `DELETE /v1/registries/helm/{uid}`.
     #[delete("/v1/registries/helm/{uid}")]
     pub async fn delete(&self, #[of(HelmRegistry)] uid: &str) -> Result<(), Error>;
 
-    /// Has the charts read again; see [`HelmRegistries::wait_synced`].
+    /// Starts synchronizing the registry's charts. Use [`HelmRegistries::wait_synced`] to wait for the result.
     ///
-    /// Mirrors `POST /v1/registries/helm/{uid}/sync`.
+    /// Calls `POST /v1/registries/helm/{uid}/sync`.
     #[post("/v1/registries/helm/{uid}/sync", idempotent)]
     pub async fn sync(&self, #[of(HelmRegistry)] uid: &str) -> Result<(), Error>;
 
-    /// How far the charts have been read.
+    /// Gets the synchronization status of the registry.
     ///
-    /// Mirrors `GET /v1/registries/helm/{uid}/sync/status`.
+    /// Calls `GET /v1/registries/helm/{uid}/sync/status`.
     #[get("/v1/registries/helm/{uid}/sync/status")]
     pub async fn sync_status(&self, #[of(HelmRegistry)] uid: &str) -> Result<RegistrySync, Error>;
 
-    /// Waits until the packs have been read.
+    /// Waits until the registry has finished synchronizing.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_synced(
         &self,
         #[of(HelmRegistry)] uid: &str,

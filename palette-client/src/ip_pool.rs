@@ -1,4 +1,4 @@
-//! Pools of fixed addresses that a gateway gives to nodes.
+//! IP pools: static IP addresses that a gateway assigns to nodes.
 
 use std::collections::BTreeMap;
 
@@ -9,124 +9,125 @@ use sdk_transport::{
 
 use crate::{Gateway, Metadata};
 
-/// A pool of fixed addresses. Mirrors `v1IpPoolEntity`.
+/// A pool of static IP addresses that a gateway assigns to nodes. Mirrors `v1IpPoolEntity`.
 #[model(key = "metadata/uid")]
 pub struct IpPool {
-    /// Name and uid.
+    /// The IP pool's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the IP pool.
     pub spec: IpPoolSpec,
-    /// Which of its addresses are taken.
+    /// The allocated and available addresses of the pool.
     pub status: IpPoolStatus,
 }
 
-/// What a pool of addresses consists of. Mirrors `v1IpPoolEntity.spec`.
+/// The specification of an IP pool. Mirrors `v1IpPoolEntity.spec`.
 #[model]
 pub struct IpPoolSpec {
-    /// The addresses.
+    /// The address range and network settings of the pool.
     pub pool: Option<IpRange>,
-    /// The gateway's uid.
+    /// The UID of the gateway.
     #[wire("priavetGatewayUid")]
     pub gateway_uid: String,
-    /// Whether only one cluster may use it.
+    /// Whether the IP pool is restricted to a single cluster.
     pub restrict_to_single_cluster: bool,
 }
 
-/// A range of addresses, or a whole network. Mirrors `v1Pool`.
+/// A range of IP addresses or a whole subnet, with its network settings. Mirrors `v1Pool`.
 #[model]
 pub struct IpRange {
-    /// The last address.
+    /// The last IP address of the range.
     pub end: String,
-    /// The network's gateway.
+    /// The IP address of the network's default gateway.
     pub gateway: String,
-    /// The DNS servers.
+    /// The DNS servers for the nodes.
     pub nameserver: Option<NameServers>,
-    /// The length of the network's prefix, e.g. 24.
+    /// The network prefix length, such as 24.
     pub prefix: u32,
-    /// The first address.
+    /// The first IP address of the range.
     pub start: String,
-    /// The network (CIDR), in place of a range.
+    /// The subnet CIDR. An alternative to `start` and `end`.
     pub subnet: String,
 }
 
-/// DNS servers. Mirrors `v1Nameserver`.
+/// DNS servers and search domains. Mirrors `v1Nameserver`.
 #[model]
 pub struct NameServers {
-    /// The addresses.
+    /// The IP addresses of the DNS servers.
     pub addresses: Vec<String>,
-    /// The search domains.
+    /// The DNS search domains.
     pub search: Vec<String>,
 }
 
-/// Which addresses of a pool are taken. Mirrors `v1IpPoolStatus`.
+/// The allocated and available addresses of an IP pool. Mirrors `v1IpPoolStatus`.
 #[model]
 pub struct IpPoolStatus {
-    /// The addresses that are taken.
+    /// The IP addresses that are allocated.
     pub allotted_ips: Vec<String>,
-    /// The uids of the clusters that use it.
+    /// The UIDs of the clusters that use the pool.
     pub associated_clusters: Vec<String>,
-    /// The addresses that are free.
+    /// The IP addresses that are available.
     pub available_ips: Vec<String>,
-    /// Whether anything uses it.
+    /// Whether the pool is in use.
     pub in_use: bool,
 }
 
-/// A pool of fixed addresses as it is to be. It is a range (`start`, `end`) or a whole network (`subnet`). Mirrors `v1IpPoolInputEntity`.
+/// The desired configuration of an IP pool. Set either a range (`start` and `end`) or a whole `subnet`. Mirrors
+/// `v1IpPoolInputEntity`.
 #[options]
 pub struct IpPoolOptions {
-    /// Annotations.
+    /// The annotations of the IP pool.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the IP pool. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the IP pool.
     #[wire("metadata/name")]
     pub name: String,
-    /// The last address.
+    /// The last IP address of the range.
     #[wire("spec/pool/end")]
     pub end: Option<String>,
-    /// The network's gateway.
+    /// The IP address of the network's default gateway.
     #[wire("spec/pool/gateway")]
     pub gateway: Option<String>,
-    /// The DNS servers.
+    /// The DNS servers for the nodes.
     #[wire("spec/pool/nameserver/addresses")]
     pub name_servers: Vec<String>,
-    /// The search domains.
+    /// The DNS search domains.
     #[wire("spec/pool/nameserver/search")]
     pub search_domains: Vec<String>,
-    /// The length of the network's prefix, e.g. 24.
+    /// The network prefix length, such as 24.
     #[wire("spec/pool/prefix")]
     pub prefix: Option<u32>,
-    /// The first address.
+    /// The first IP address of the range.
     #[wire("spec/pool/start")]
     pub start: Option<String>,
-    /// The network (CIDR), in place of a range.
+    /// The subnet CIDR. An alternative to `start` and `end`.
     #[wire("spec/pool/subnet")]
     pub subnet: Option<String>,
-    /// Whether only one cluster may use it.
+    /// Whether the IP pool is restricted to a single cluster.
     #[wire("spec/restrictToSingleCluster")]
     pub restrict_to_single_cluster: Option<bool>,
 }
 
-/// The pools of fixed addresses of one gateway.
+/// Manages the static IP pools of one gateway.
 #[calls(ip_pools(#[of(Gateway)] gateway_uid), noun = "ip_pool")]
 impl IpPools {
-    /// All of them.
+    /// Lists all IP pools.
     ///
-    /// Mirrors `GET /v1/overlords/maas/{uid}/pools`.
+    /// Calls `GET /v1/overlords/maas/{uid}/pools`.
     #[get("/v1/overlords/maas/{gateway_uid}/pools", tenant)]
     pub async fn list(&self) -> Result<List<IpPool>, Error>;
 
-    /// Creates a pool and returns its uid.
+    /// Creates an IP pool and returns its UID.
     ///
-    /// Mirrors `POST /v1/overlords/maas/{uid}/pools`.
+    /// Calls `POST /v1/overlords/maas/{uid}/pools`.
     #[post("/v1/overlords/maas/{gateway_uid}/pools", tenant, answer = "uid")]
     pub async fn create(&self, options: &IpPoolOptions) -> Result<String, Error>;
 
-    /// Replaces a pool.
+    /// Replaces an IP pool.
     ///
-    /// Mirrors `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
+    /// Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
     #[put("/v1/overlords/maas/{gateway_uid}/pools/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -136,7 +137,7 @@ impl IpPools {
 
     /// Deletes a pool that no cluster uses.
     ///
-    /// Mirrors `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
+    /// Calls `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
     #[delete("/v1/overlords/maas/{gateway_uid}/pools/{uid}", tenant)]
     pub async fn delete(&self, #[of(IpPool)] uid: &str) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! Kubeconfigs, which are secrets.
+//! Cluster kubeconfigs, which are treated as secrets.
 
 use std::fmt;
 
@@ -11,18 +11,18 @@ use sdk_transport::{
 
 use crate::cluster::ClusterHandle;
 
-/// A kubeconfig. It prints as `***`; [`Kubeconfig::expose`] reads it.
+/// A kubeconfig file. Prints as `***`; use [`Kubeconfig::expose`] to read it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Kubeconfig(Secret);
 
 impl Kubeconfig {
-    /// The YAML text of one.
+    /// Creates a kubeconfig from its YAML text.
     #[must_use]
     pub fn new(text: impl Into<Secret>) -> Self {
         Self(text.into())
     }
 
-    /// The YAML text. Whoever has it may have the cluster.
+    /// Returns the YAML text. It contains credentials for the cluster, so do not log it.
     pub fn expose(&self) -> &str {
         self.0.expose()
     }
@@ -69,7 +69,9 @@ impl Described for Kubeconfig {
 
 #[calls(noun = "kubeconfig")]
 impl ClusterHandle {
-    /// The administrator's kubeconfig. Mirrors `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
+    /// Downloads the cluster's admin kubeconfig.
+    ///
+    /// Calls `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
@@ -80,8 +82,9 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/assets/adminKubeconfig", called = "admin")]
     async fn admin_file(&self) -> Result<Bytes, Error>;
 
-    /// The users' kubeconfig, which may ask them to log in. Mirrors
-    /// `GET /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
+    /// Downloads the cluster's client kubeconfig, which may require users to log in.
+    ///
+    /// Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config_client` is true.
@@ -92,8 +95,9 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/assets/kubeconfigclient", called = "client")]
     async fn client_file(&self) -> Result<Bytes, Error>;
 
-    /// The kubeconfig that the packs of the cluster ask for: with a log-in if they set one up. Mirrors
-    /// `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
+    /// Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
+    ///
+    /// Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
@@ -104,8 +108,9 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/assets/kubeconfig", called = "get")]
     async fn file(&self) -> Result<Bytes, Error>;
 
-    /// The administrator's kubeconfig with a token in place of a certificate. Mirrors
-    /// `GET /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
+    /// Downloads an admin kubeconfig that uses a token instead of a client certificate.
+    ///
+    /// Calls `GET /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.

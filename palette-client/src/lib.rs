@@ -1,9 +1,12 @@
-//! Typed, async client for the Spectro Cloud Palette API, as far as bare-metal MAAS clusters need it.
+//! A typed, async client for the parts of the Spectro Cloud Palette API that bare-metal MAAS clusters need.
+//!
+//! Start with [`Client`]. This example creates a cloud account and a cluster, and waits until the cluster is healthy:
 //!
 //! ```no_run
+//! # mod palette_maas { pub use palette_client as palette; }
 //! use std::time::Duration;
 //!
-//! use palette_client::{
+//! use palette_maas::palette::{
 //!     Client, CloudAccountOptions, ClusterOptions, MaasCredentials, NodePoolOptions, ProfileOptions, WaitOptions,
 //! };
 //!
@@ -35,20 +38,23 @@
 //!     .await?;
 //! let options = WaitOptions::new()
 //!     .timeout(Duration::from_secs(3600))
-//!     .on_progress(|look| println!("{}", look.state));
+//!     .on_progress(|progress| println!("{}", progress.state));
 //! palette.cluster(&uid).wait_running_and_healthy(&options).await?;
 //! # Ok(())
 //! # }
 //! ```
 //!
-//! # How it is made
-//! * One noun, one file: its models, its inputs, its calls and its [`CALLS`].
-//! * **Models** are what the server sends. Unknown fields stay in `extra`, unknown values of enums become `Other`,
-//!   `null` is empty, and a time that was never set is `None`.
-//! * **Inputs** (`…Options`, `…Filter`, `…Policy`) read the names used here and write the API's; `extra` adds what this
-//!   version has no field for. [`UpdateUser`] is also called `UpdateUserOptions`, and so is every other type that creates or updates.
-//! * **Scope** is a value of the handle: [`Client::project`], [`Client::tenant`].
-//! * Requests are held back to stay under Palette's published rate limits.
+//! # Behaviour common to all calls
+//!
+//! * **Resources** each have their own models, input types and calls. [`CALLS`] describes all calls as data.
+//! * **Models** hold responses and are parsed leniently. Unknown fields are kept in `extra`, unknown enum values become
+//!   `Other`, `null` becomes an empty value, and an unset timestamp is `None`.
+//! * **Inputs** (`…Options`, `…Filter`, `…Policy`) use this library's field names and are translated to the API's. Use
+//!   `extra` for fields that the library does not have. Each create or update type has an alias that ends in `Options`,
+//!   such as `UpdateUserOptions` for [`UpdateUser`].
+//! * **Scope** is fixed for each client. Use [`Client::project`] or [`Client::tenant`] to get a client with another
+//!   scope.
+//! * **Rate limits** are respected: the client throttles requests to stay under Palette's published limits.
 
 mod alert;
 mod api_key;
@@ -368,7 +374,8 @@ pub use workspace_role::{
     ProjectWorkspaceRoles, RolesInWorkspace, WorkspaceRoles, WorkspaceRolesOptions,
 };
 
-/// All calls of the client, by block: what the other languages, the documentation and the tests are made of.
+/// The definitions of all calls, grouped by resource. The language bindings, reference pages and tests are generated
+/// from them.
 pub const CALLS: &[&definition::Block<Client>] = &[
     ApiKeys::CALLS,
     BackupLocations::CALLS,

@@ -1,4 +1,4 @@
-//! The login banner: what users must accept before they log in.
+//! The tenant's login banner.
 
 use sdk_transport::{
     Error,
@@ -8,27 +8,27 @@ use serde_json::{Map, Value};
 
 use crate::TenantSettings;
 
-/// What users must accept before they log in. Mirrors `v1LoginBannerSettings`.
+/// A banner that users must accept before they log in. Mirrors `v1LoginBannerSettings`.
 #[model]
 pub struct LoginBanner {
-    /// Whether it is shown.
+    /// Whether the login banner is shown.
     pub is_enabled: bool,
-    /// The title.
+    /// The title of the login banner.
     pub title: String,
-    /// The text.
+    /// The text of the login banner.
     #[wire("Message")]
     pub message: String,
 }
 
-/// What users must accept before they log in. Mirrors `v1LoginBannerSettings`.
+/// A banner that users must accept before they log in. Mirrors `v1LoginBannerSettings`.
 #[options(finish = shown)]
 pub struct LoginBannerOptions {
-    /// Whether it is shown. By default it is if there is a text.
+    /// Whether the login banner is shown. Default: true if `message` is set.
     #[wire("isEnabled")]
     pub is_enabled: Option<bool>,
-    /// The title.
+    /// The title of the login banner.
     pub title: Option<String>,
-    /// The text.
+    /// The text of the login banner.
     #[wire("Message")]
     pub message: Option<String>,
 }
@@ -41,15 +41,15 @@ fn shown(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Pr
 
 #[calls(noun = "tenant", part = "login_banner")]
 impl TenantSettings {
-    /// The login banner.
+    /// Gets the tenant's login banner.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/loginBanner`.
+    /// Calls `GET /v1/tenants/{tenantUid}/loginBanner`.
     #[get("/v1/tenants/{tenant_uid}/loginBanner", tenant)]
     pub async fn login_banner(&self) -> Result<LoginBanner, Error>;
 
     /// Replaces the login banner.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/loginBanner`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
     #[put("/v1/tenants/{tenant_uid}/loginBanner", tenant)]
     pub async fn set_login_banner(&self, options: &LoginBannerOptions) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! What a MAAS region has to offer to clusters, asked through a cloud account.
+//! The MAAS zones, domains, resource pools, subnets and tags that a cloud account can see.
 
 use sdk_transport::{
     Error, List,
@@ -10,38 +10,38 @@ use crate::CloudAccountHandle;
 /// An availability zone in MAAS. Mirrors `v1MaasZone`.
 #[model(key = "name")]
 pub struct MaasZone {
-    /// What it is, for people.
+    /// A description of the MAAS zone.
     pub description: String,
-    /// The name.
+    /// The name of the MAAS zone.
     pub name: String,
 }
 
 /// A DNS domain in MAAS. Mirrors `v1MaasDomain`.
 #[model(key = "name")]
 pub struct MaasDomain {
-    /// The name.
+    /// The name of the MAAS domain.
     pub name: String,
 }
 
 /// A resource pool in MAAS. Mirrors `v1MaasPool`.
 #[model(key = "name")]
 pub struct MaasResourcePool {
-    /// What it is, for people.
+    /// A description of the MAAS resource pool.
     pub description: String,
-    /// The name.
+    /// The name of the MAAS resource pool.
     pub name: String,
 }
 
 /// A subnet in MAAS. Mirrors `v1MaasSubnet`.
 #[model(key = "name")]
 pub struct MaasSubnet {
-    /// The number.
+    /// The MAAS ID of the subnet.
     pub id: i32,
-    /// The name.
+    /// The name of the MAAS subnet.
     pub name: String,
-    /// The space.
+    /// The MAAS space that contains the subnet.
     pub space: String,
-    /// The VLAN.
+    /// The VLAN that the subnet is on.
     #[wire("vlans")]
     pub vlan: Option<MaasVlan>,
 }
@@ -49,59 +49,60 @@ pub struct MaasSubnet {
 /// A VLAN in MAAS. Mirrors `v1MaasVlan`.
 #[model]
 pub struct MaasVlan {
-    /// The fabric.
+    /// The fabric that contains the VLAN.
     pub fabric: String,
-    /// The number.
+    /// The MAAS ID of the VLAN.
     pub id: i32,
-    /// The name.
+    /// The name of the MAAS VLAN.
     pub name: String,
 }
 
 /// A tag in MAAS. Mirrors `v1MaasTag`.
 #[model(key = "name")]
 pub struct MaasTag {
-    /// A comment.
+    /// A comment on the tag.
     pub comment: String,
-    /// The definition (XPath).
+    /// The `XPath` expression that applies the tag automatically.
     pub definition: String,
-    /// Kernel options.
+    /// The kernel command-line options for machines with this tag.
     pub kernel_opts: String,
-    /// The name.
+    /// The name of the MAAS tag.
     pub name: String,
-    /// The path in MAAS's own API.
+    /// The path of the tag in the MAAS API.
     pub resource_uri: String,
 }
 
-/// What the account's MAAS has. The gateway asks MAAS each time: it must run, and may take its time.
+/// Lists the resources in the account's MAAS region. Each call queries MAAS through the gateway, so the gateway must be
+/// running and calls can be slow.
 #[calls(noun = "cloud_account", part = "properties")]
 impl CloudAccountHandle {
-    /// The availability zones.
+    /// Lists the MAAS availability zones.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
+    /// Calls `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
     #[get("/v1/cloudaccounts/maas/{uid}/properties/azs")]
     pub async fn zones(&self) -> Result<List<MaasZone>, Error>;
 
-    /// The DNS domains.
+    /// Lists the MAAS DNS domains.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
+    /// Calls `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
     #[get("/v1/cloudaccounts/maas/{uid}/properties/domains")]
     pub async fn domains(&self) -> Result<List<MaasDomain>, Error>;
 
-    /// The resource pools.
+    /// Lists the MAAS resource pools.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
+    /// Calls `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
     #[get("/v1/cloudaccounts/maas/{uid}/properties/resourcePools")]
     pub async fn resource_pools(&self) -> Result<List<MaasResourcePool>, Error>;
 
-    /// The subnets.
+    /// Lists the MAAS subnets.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
+    /// Calls `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
     #[get("/v1/cloudaccounts/maas/{uid}/properties/subnets")]
     pub async fn subnets(&self) -> Result<List<MaasSubnet>, Error>;
 
-    /// The tags.
+    /// Lists the MAAS tags.
     ///
-    /// Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
+    /// Calls `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
     #[get("/v1/cloudaccounts/maas/{uid}/properties/tags")]
     pub async fn tags(&self) -> Result<List<MaasTag>, Error>;
 }

@@ -1,4 +1,4 @@
-//! Machines: the nodes of a pool as Palette sees them.
+//! The machines in a node pool, as Palette reports them.
 
 use std::collections::BTreeMap;
 
@@ -10,92 +10,94 @@ use sdk_transport::{
 
 use crate::{CloudConfigHandle, Metadata, NodePoolHandle};
 
-/// Where a machine is. Mirrors `v1CloudMachineStatus.instanceState`.
+/// The lifecycle state of a machine in Palette. Mirrors `v1CloudMachineStatus.instanceState`.
 #[open_enum]
 pub enum MachineState {
-    /// Asked for.
+    /// The machine has been requested.
     Pending = "Pending",
-    /// Being deployed.
+    /// The machine is being deployed.
     Provisioning = "Provisioning",
-    /// Deployed.
+    /// The machine has been deployed.
     Provisioned = "Provisioned",
-    /// A node of the cluster.
+    /// The machine has joined the cluster as a node.
     Running = "Running",
-    /// Being released.
+    /// The machine is being released.
     Deleting = "Deleting",
-    /// Released.
+    /// The machine has been released.
     Deleted = "Deleted",
-    /// Failed.
+    /// The machine has failed.
     Failed = "Failed",
-    /// Not known.
+    /// The state of the machine is unknown.
     Unknown = "Unknown",
 }
 
-/// A machine of a node pool. Mirrors `v1MaasMachine`.
+/// A machine in a node pool.
 ///
-/// It carries no system id of MAAS: the two are joined by `spec.hostname`.
+/// Palette does not report the MAAS system ID. Use `spec.hostname` to find the machine in MAAS.
+///
+/// Mirrors `v1MaasMachine`.
 #[model(key = "metadata/uid")]
 pub struct Machine {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The machine's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it is.
+    /// The specification of the machine.
     pub spec: MachineSpec,
-    /// How it is.
+    /// The current status of the machine.
     pub status: MachineStatus,
 }
 
-/// What a machine is. Mirrors `v1MaasMachineSpec`.
+/// The hostname, zone and network interfaces of a machine. Mirrors `v1MaasMachineSpec`.
 #[model]
 pub struct MachineSpec {
-    /// The host name, as in MAAS.
+    /// The MAAS hostname of the machine.
     pub hostname: String,
-    /// The availability zone.
+    /// The availability zone of the machine.
     pub az: String,
-    /// The network interfaces.
+    /// The network interfaces of the machine.
     pub nics: Vec<MachineNic>,
-    /// When it was created in the cloud.
+    /// Metadata from the cloud provider, including when the machine was created.
     pub machine_metadata: Option<Metadata>,
 }
 
-/// A network interface. Mirrors `v1MaasNic`.
+/// A network interface of a machine. Mirrors `v1MaasNic`.
 #[model]
 pub struct MachineNic {
-    /// Its number.
+    /// The index of the interface.
     pub index: i32,
-    /// Private addresses.
+    /// The private IP addresses of the interface.
     #[wire("privateIPs")]
     pub private_ips: Vec<String>,
-    /// The public address.
+    /// The public IP address of the interface.
     pub public_ip: String,
 }
 
-/// How a machine is. Mirrors `v1CloudMachineStatus`.
+/// The status of a machine. Mirrors `v1CloudMachineStatus`.
 #[model]
 pub struct MachineStatus {
-    /// Where it is.
+    /// The lifecycle state of the machine.
     pub instance_state: Option<MachineState>,
-    /// When that last changed.
+    /// When the lifecycle state last changed.
     pub instance_state_last_update: Option<Timestamp>,
-    /// Whether it is ready.
+    /// Whether the machine is ready.
     pub ready: bool,
-    /// Addresses.
+    /// The IP addresses of the machine.
     pub addresses: Vec<MachineAddress>,
     /// The node's health.
     pub health: Option<MachineHealth>,
-    /// Whether it is being drained.
+    /// The status of the most recent cordon or uncordon operation.
     pub maintenance_status: Option<MaintenanceStatus>,
 }
 
-/// An address. Mirrors `v1MachineAddress`.
+/// An IP address of a machine. Mirrors `v1MachineAddress`.
 #[model]
 pub struct MachineAddress {
-    /// The address.
+    /// The IP address.
     pub address: String,
-    /// `InternalIP` or `ExternalIP`.
+    /// The address type: `InternalIP` or `ExternalIP`.
     #[wire("type")]
     pub kind: String,
 }
@@ -103,98 +105,94 @@ pub struct MachineAddress {
 /// A node's health. Mirrors `v1MachineHealth`.
 #[model]
 pub struct MachineHealth {
-    /// A free word.
+    /// The health state of the node, as a free-form string from Palette.
     pub state: String,
     /// The node's conditions.
     pub conditions: Vec<MachineHealthCondition>,
-    /// When it last reported.
+    /// When the node last sent a heartbeat.
     pub last_heart_beat_timestamp: Option<Timestamp>,
 }
 
-/// A condition of a node. Mirrors `v1MachineHealthCondition`.
+/// A Kubernetes node condition. Mirrors `v1MachineHealthCondition`.
 #[model]
 pub struct MachineHealthCondition {
-    /// What it is about, e.g. `DiskPressure`.
+    /// The condition type, such as `DiskPressure`.
     #[wire("type")]
     pub kind: String,
-    /// `True`, `False` or `Unknown`.
+    /// The status of the condition: `True`, `False` or `Unknown`.
     pub status: String,
-    /// One word for why.
+    /// A short machine-readable reason for the condition.
     pub reason: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
 }
 
-/// Whether a node is being drained. Mirrors `v1MachineMaintenanceStatus`.
+/// The status of a cordon or uncordon operation on a node. Mirrors `v1MachineMaintenanceStatus`.
 #[model]
 pub struct MaintenanceStatus {
-    /// `cordon` or `uncordon`.
+    /// The operation: `cordon` or `uncordon`.
     pub action: String,
-    /// `Initiated`, `InProgress`, `Completed` or `Failed`.
+    /// The state of the operation: `Initiated`, `InProgress`, `Completed` or `Failed`.
     pub state: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
 }
 
-/// Which machines to list, and in which order.
+/// Filter and sort options for listing machines.
 #[options(filter)]
 pub struct MachineFilter {
-    /// A condition like `status.instanceState=Running`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `status.instanceState=Running`. Join conditions with `AND` or `OR`, without
+    /// spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer, like `metadata.uid,spec.hostname`. All by default.
+    /// The fields to include in the response, such as `metadata.uid,spec.hostname`. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
 #[calls(noun = "machine")]
 impl NodePoolHandle {
-    /// The pool's machines, page by page.
+    /// Lists the machines in the node pool, one page at a time.
     ///
-    /// Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
+    /// Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
     #[get(
         "/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}/machines",
         called = "list"
     )]
     pub fn machines(&self, filter: &MachineFilter) -> Pager<Machine>;
 
-    /// One machine.
+    /// Gets a machine in the node pool.
     ///
-    /// Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+    /// Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the machine does not exist.
     #[get(
         "/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}/machines/{uid}",
         called = "get"
     )]
     pub async fn machine(&self, #[of(Machine)] uid: &str) -> Result<Machine, Error>;
 
-    /// Removes one chosen machine. The pool's size stays: another machine takes its place unless the pool is made smaller
-    /// first.
+    /// Deletes one machine from the node pool. The pool size does not change, so Palette replaces the machine unless
+    /// you scale the pool down first.
     ///
-    /// Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+    /// Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
     #[delete(
         "/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}/machines/{uid}",
         called = "delete"
     )]
     pub async fn delete_machine(&self, #[of(Machine)] uid: &str) -> Result<(), Error>;
 
-    /// Keeps new pods off a machine and moves the others away; see [`NodePoolHandle::wait_maintenance`].
-    ///
-    /// # Errors
-    /// As any call.
+    /// Cordons a machine, which also drains its pods. Use [`NodePoolHandle::wait_maintenance`] to wait for the result.
     pub async fn cordon_machine(&self, #[of(Machine)] uid: &str) -> Result<(), Error> {
         self.maintain(uid, MaintenanceAction::Cordon).await
     }
 
-    /// Lets pods return to a machine; see [`NodePoolHandle::wait_maintenance`].
-    ///
-    /// # Errors
-    /// As any call.
+    /// Uncordons a machine so that pods can be scheduled on it again. Use [`NodePoolHandle::wait_maintenance`] to wait
+    /// for the result.
     pub async fn uncordon_machine(&self, #[of(Machine)] uid: &str) -> Result<(), Error> {
         self.maintain(uid, MaintenanceAction::Uncordon).await
     }
@@ -205,11 +203,13 @@ impl NodePoolHandle {
     )]
     async fn maintain(&self, uid: &str, action: MaintenanceAction) -> Result<(), Error>;
 
-    /// Waits until the last [`NodePoolHandle::cordon_machine`] or [`NodePoolHandle::uncordon_machine`] is carried out.
+    /// Waits until a cordon or uncordon operation has finished. See [`NodePoolHandle::cordon_machine`] and
+    /// [`NodePoolHandle::uncordon_machine`].
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_maintenance(
         &self,
         #[of(Machine)] uid: &str,
@@ -237,28 +237,28 @@ impl NodePoolHandle {
     }
 }
 
-/// What is done with the pods of a machine. Mirrors `v1MachineMaintenance.action`.
+/// A maintenance operation on a node. Mirrors `v1MachineMaintenance.action`.
 #[open_enum]
 pub enum MaintenanceAction {
-    /// They are moved away, and none is added.
+    /// Cordon the node and drain its pods.
     Cordon = "cordon",
-    /// They may return.
+    /// Allow pods to be scheduled on the node again.
     Uncordon = "uncordon",
 }
 
-/// The machines of a pool. Mirrors `v1MachineUids`.
+/// The UIDs of the machines in one node pool. Mirrors `v1MachineUids`.
 #[model]
 pub struct PoolMachines {
-    /// The machines' uids.
+    /// The UIDs of the machines.
     #[wire("machineUids")]
     pub uids: Vec<String>,
 }
 
 #[calls(noun = "machine", part = "cluster_machine")]
 impl CloudConfigHandle {
-    /// The uids of all machines of the cluster, by pool.
+    /// Lists the UIDs of all machines in the cluster, grouped by node pool.
     ///
-    /// Mirrors `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
+    /// Calls `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
     #[get(
         "/v1/cloudconfigs/{uid}/machinePools/machineUids",
         called = "uids",

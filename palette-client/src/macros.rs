@@ -1,4 +1,4 @@
-//! Macros: values that profiles refer to by name.
+//! Macros: named values that cluster profiles can reference.
 
 use sdk_transport::{
     Error,
@@ -7,88 +7,88 @@ use sdk_transport::{
 
 use crate::Project;
 
-/// A value that profiles refer to by name. Mirrors `v1Macro`.
+/// A macro: a named value that cluster profiles can reference. Mirrors `v1Macro`.
 #[model(key = "name")]
 pub struct Macro {
-    /// The name.
+    /// The name of the macro.
     pub name: String,
-    /// The value.
+    /// The value of the macro.
     pub value: String,
 }
 
-/// A value that profiles refer to by name. Mirrors `v1Macro`.
+/// A macro: a named value that cluster profiles can reference. Mirrors `v1Macro`.
 #[options]
 pub struct MacroOptions {
-    /// The name.
+    /// The name of the macro.
     pub name: String,
-    /// The value.
+    /// The value of the macro.
     pub value: Option<String>,
 }
 
-/// The macros of one project.
+/// Manages the macros of one project.
 #[calls(project_macros(#[of(Project)] project_uid), noun = "project_macro")]
 impl ProjectMacros {
-    /// All of them.
+    /// Lists all project macros.
     ///
-    /// Mirrors `GET /v1/projects/{uid}/macros`.
+    /// Calls `GET /v1/projects/{uid}/macros`.
     #[get("/v1/projects/{project_uid}/macros", tenant, answer = "macros")]
     pub async fn list(&self) -> Result<Vec<Macro>, Error>;
 
     /// Adds macros.
     ///
-    /// Mirrors `POST /v1/projects/{uid}/macros`.
+    /// Calls `POST /v1/projects/{uid}/macros`.
     #[post("/v1/projects/{project_uid}/macros", tenant)]
     pub async fn create(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
-    /// Changes macros; others stay.
+    /// Updates the given macros. Other macros are kept.
     ///
-    /// Mirrors `PATCH /v1/projects/{uid}/macros`.
+    /// Calls `PATCH /v1/projects/{uid}/macros`.
     #[patch("/v1/projects/{project_uid}/macros", tenant)]
     pub async fn update(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
-    /// Makes these the only macros.
+    /// Replaces all macros with the given list.
     ///
-    /// Mirrors `PUT /v1/projects/{uid}/macros`.
+    /// Calls `PUT /v1/projects/{uid}/macros`.
     #[put("/v1/projects/{project_uid}/macros", tenant)]
     pub async fn replace(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
     /// Removes macros.
     ///
-    /// Mirrors `DELETE /v1/projects/{uid}/macros`.
+    /// Calls `DELETE /v1/projects/{uid}/macros`.
     #[delete("/v1/projects/{project_uid}/macros", tenant, body = "")]
     pub async fn delete(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 }
 
-/// The macros of the tenant.
+/// Manages the macros of the tenant.
 #[calls(tenant_macros(tenant_uid), noun = "tenant_macro")]
 impl TenantMacros {
-    /// All of them.
+    /// Lists all tenant macros.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/macros`.
+    /// Calls `GET /v1/tenants/{tenantUid}/macros`.
     #[get("/v1/tenants/{tenant_uid}/macros", tenant, answer = "macros")]
     pub async fn list(&self) -> Result<Vec<Macro>, Error>;
 
     /// Adds macros.
     ///
-    /// Mirrors `POST /v1/tenants/{tenantUid}/macros`.
+    /// Calls `POST /v1/tenants/{tenantUid}/macros`.
     #[post("/v1/tenants/{tenant_uid}/macros", tenant)]
     pub async fn create(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
-    /// Changes macros; others stay.
+    /// Updates the given macros. Other macros are kept.
     ///
-    /// Mirrors `PATCH /v1/tenants/{tenantUid}/macros`.
+    /// Calls `PATCH /v1/tenants/{tenantUid}/macros`.
     #[patch("/v1/tenants/{tenant_uid}/macros", tenant)]
     pub async fn update(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
-    /// Makes these the only macros.
+    /// Replaces all macros with the given list.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/macros`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/macros`.
     #[put("/v1/tenants/{tenant_uid}/macros", tenant)]
     pub async fn replace(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
     /// Removes macros.
     ///
-    /// Mirrors `DELETE /v1/tenants/{tenantUid}/macros`.
+    /// Calls `DELETE /v1/tenants/{tenantUid}/macros`.
     #[delete("/v1/tenants/{tenant_uid}/macros", tenant, body = "")]
     pub async fn delete(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 }

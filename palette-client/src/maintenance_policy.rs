@@ -1,4 +1,4 @@
-//! Maintenance policies: when the clusters of a template are changed.
+//! Maintenance policies, which define when a template's clusters can be updated.
 
 use std::collections::BTreeMap;
 
@@ -9,141 +9,141 @@ use sdk_transport::{
 
 use crate::Metadata;
 
-/// When clusters are changed. Mirrors `v1SpcPolicyEntity`.
+/// A maintenance policy, which defines when a template's clusters can be updated. Mirrors `v1SpcPolicyEntity`.
 #[model(key = "metadata/uid")]
 pub struct MaintenancePolicy {
-    /// Name and uid.
+    /// The maintenance policy's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the maintenance policy.
     pub spec: MaintenancePolicySpec,
 }
 
-/// The windows in which clusters are changed. Mirrors `v1SpcPolicySpec`.
+/// The maintenance windows of a policy. Mirrors `v1SpcPolicySpec`.
 #[model]
 pub struct MaintenancePolicySpec {
-    /// The windows.
+    /// The maintenance windows of the policy.
     #[wire("schedules")]
     pub windows: Vec<MaintenanceWindow>,
 }
 
-/// A window in which clusters are changed. Mirrors `v1Schedule`.
+/// A recurring maintenance window during which clusters can be updated. Mirrors `v1Schedule`.
 #[model(key = "name")]
 pub struct MaintenanceWindow {
-    /// How long it lasts, in hours.
+    /// The duration of the window, in hours.
     #[wire("durationHrs")]
     pub hours: u32,
-    /// The name.
+    /// The name of the maintenance window.
     pub name: String,
-    /// When it begins, in cron's syntax.
+    /// The start of the window, as a cron expression.
     #[wire("startCron")]
     pub start: String,
 }
 
-/// A maintenance policy in a list. Mirrors `v1SpcPolicySummary`.
+/// A summary of a maintenance policy, as returned by list calls. Mirrors `v1SpcPolicySummary`.
 #[model(key = "metadata/uid", names(MaintenancePolicy))]
 pub struct MaintenancePolicySummary {
-    /// Name and uid.
+    /// The maintenance policy's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the maintenance policy.
     pub spec: MaintenancePolicySummarySpec,
-    /// How it is.
+    /// The current status of the maintenance policy.
     pub status: MaintenancePolicySummaryStatus,
 }
 
-/// What a listed policy is. Mirrors `v1SpcPolicySummary.spec`.
+/// The policy kind in a maintenance policy summary. Mirrors `v1SpcPolicySummary.spec`.
 #[model]
 pub struct MaintenancePolicySummarySpec {
-    /// The kind of resource.
+    /// The kind of policy, such as `maintenance`.
     pub kind: String,
 }
 
-/// Where a listed policy is in use. Mirrors `v1SpcPolicyStatusSummary`.
+/// The cluster templates that use a maintenance policy. Mirrors `v1SpcPolicyStatusSummary`.
 #[model]
 pub struct MaintenancePolicySummaryStatus {
-    /// The cluster templates that use it.
+    /// The cluster templates that use the maintenance policy.
     pub in_use_cluster_templates: Vec<TemplateUse>,
 }
 
-/// A cluster template that uses something. Mirrors `v1ObjectStateEntity`.
+/// A cluster template that uses a maintenance policy. Mirrors `v1ObjectStateEntity`.
 #[model(key = "uid", names(crate::ClusterTemplate))]
 pub struct TemplateUse {
-    /// The name.
+    /// The name of the cluster template.
     pub name: String,
-    /// Where it is; a free word.
+    /// The state of the cluster template, as a free-form string from Palette.
     pub state: String,
-    /// The uid.
+    /// The UID of the cluster template.
     pub uid: String,
 }
 
-/// A maintenance policy as it is to be. Mirrors `v1SpcPolicyEntity`.
+/// The desired configuration of a maintenance policy. Mirrors `v1SpcPolicyEntity`.
 #[options]
 pub struct MaintenancePolicyOptions {
-    /// Annotations.
+    /// The annotations of the maintenance policy.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the maintenance policy. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the maintenance policy.
     #[wire("metadata/name")]
     pub name: String,
-    /// The windows.
+    /// The maintenance windows of the policy.
     #[wire("spec/schedules")]
     pub windows: Vec<MaintenanceWindowOptions>,
 }
 
-/// A window in which clusters are changed. Mirrors `v1Schedule`.
+/// A recurring maintenance window during which clusters can be updated. Mirrors `v1Schedule`.
 #[options]
 pub struct MaintenanceWindowOptions {
-    /// How long it lasts, in hours.
+    /// The duration of the window, in hours.
     #[wire("durationHrs")]
     pub hours: u32,
-    /// The name.
+    /// The name of the maintenance window.
     pub name: String,
-    /// When it begins, in cron's syntax.
+    /// The start of the window, as a cron expression.
     #[wire("startCron")]
     pub start: String,
 }
 
-/// Which policies to list. Mirrors `v1SpcPolicyFilterSpec`.
+/// A filter for listing maintenance policies. Mirrors `v1SpcPolicyFilterSpec`.
 #[options(filter)]
 pub struct MaintenancePolicyFilter {
-    /// Exactly this name.
+    /// Only results with exactly this name.
     #[wire("filter/policyName/eq")]
     pub name: Option<String>,
-    /// A part of the name.
+    /// Only results whose name contains this text.
     #[wire("filter/policyName/contains")]
     pub name_contains: Option<String>,
-    /// With one of these tags.
+    /// Only results that have one of these tags.
     #[wire("filter/tags/eq")]
     pub tags: Option<Vec<String>>,
 }
 
-/// Maintenance policies.
+/// Manages maintenance policies.
 #[calls(maintenance_policies, noun = "maintenance_policy")]
 impl MaintenancePolicies {
-    /// All of them, page by page.
+    /// Lists the maintenance policies, one page at a time.
     ///
-    /// Mirrors `POST /v1/dashboard/spcPolicies`.
+    /// Calls `POST /v1/dashboard/spcPolicies`.
     #[post("/v1/dashboard/spcPolicies", reading)]
     pub fn list(&self, filter: &MaintenancePolicyFilter) -> Pager<MaintenancePolicySummary>;
 
-    /// One policy.
+    /// Gets a maintenance policy.
     ///
-    /// Mirrors `GET /v1/spcPolicies/maintenance/{uid}`.
+    /// Calls `GET /v1/spcPolicies/maintenance/{uid}`.
     #[get("/v1/spcPolicies/maintenance/{uid}")]
     pub async fn get(&self, #[of(MaintenancePolicy)] uid: &str)
     -> Result<MaintenancePolicy, Error>;
 
-    /// Creates a policy and returns its uid.
+    /// Creates a maintenance policy and returns its UID.
     ///
-    /// Mirrors `POST /v1/spcPolicies/maintenance`.
+    /// Calls `POST /v1/spcPolicies/maintenance`.
     #[post("/v1/spcPolicies/maintenance", answer = "uid")]
     pub async fn create(&self, options: &MaintenancePolicyOptions) -> Result<String, Error>;
 
-    /// Replaces a policy.
+    /// Replaces a maintenance policy.
     ///
-    /// Mirrors `PUT /v1/spcPolicies/maintenance/{uid}`.
+    /// Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
     #[put("/v1/spcPolicies/maintenance/{uid}")]
     pub async fn update(
         &self,
@@ -151,9 +151,9 @@ impl MaintenancePolicies {
         options: &MaintenancePolicyOptions,
     ) -> Result<(), Error>;
 
-    /// Deletes a policy.
+    /// Deletes a maintenance policy.
     ///
-    /// Mirrors `DELETE /v1/spcPolicies/{uid}`.
+    /// Calls `DELETE /v1/spcPolicies/{uid}`.
     #[delete("/v1/spcPolicies/{uid}")]
     pub async fn delete(&self, #[of(MaintenancePolicy)] uid: &str) -> Result<(), Error>;
 }

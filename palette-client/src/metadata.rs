@@ -1,37 +1,37 @@
-//! What every resource carries: name, uid, labels, annotations, times.
+//! Metadata, references and conditions that are common to Palette resources.
 
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 use sdk_transport::definition::{model, options};
 
-/// The value of a label that stands for a bare tag.
+/// The label value that marks a tag without a value.
 pub const TAG_VALUE: &str = "spectro__tag";
 
-/// The annotation that ties a cloud account or a cluster to its gateway.
+/// The annotation that links a cloud account or cluster to its gateway.
 pub const GATEWAY_ANNOTATION: &str = "overlordUid";
 
-/// Metadata of a stored resource. Mirrors `v1ObjectMeta`.
+/// The metadata of a Palette resource: its name, UID, labels, annotations and timestamps. Mirrors `v1ObjectMeta`.
 #[model(names_any)]
 pub struct Metadata {
-    /// Unique in space and time.
+    /// The unique identifier of the resource.
     pub uid: String,
-    /// The name.
+    /// The name of the resource.
     pub name: String,
-    /// Labels; the console shows them as tags.
+    /// The labels of the resource. The Palette console shows them as tags.
     pub labels: BTreeMap<String, String>,
-    /// Annotations: scope, project, owner, permissions, gateway.
+    /// The annotations of the resource, which record its scope, project, owner, permissions and gateway.
     pub annotations: BTreeMap<String, String>,
-    /// When it was created.
+    /// When the resource was created.
     pub creation_timestamp: Option<Timestamp>,
-    /// When its deletion was asked for.
+    /// When deletion of the resource was requested.
     pub deletion_timestamp: Option<Timestamp>,
-    /// When it last changed.
+    /// When the resource was last modified.
     pub last_modified_timestamp: Option<Timestamp>,
 }
 
 impl Metadata {
-    /// The labels as the console shows them: `key:value`, or `key` for a bare tag.
+    /// Returns the labels as the tags that the Palette console shows: `key:value`, or `key` for a tag without a value.
     pub fn tags(&self) -> Vec<String> {
         self.labels
             .iter()
@@ -42,12 +42,12 @@ impl Metadata {
             .collect()
     }
 
-    /// The uid of the gateway it belongs to.
+    /// Returns the UID of the gateway that the resource belongs to.
     pub fn gateway_uid(&self) -> Option<&str> {
         self.annotations.get(GATEWAY_ANNOTATION).map(String::as_str)
     }
 
-    /// The uid of the project it belongs to.
+    /// Returns the UID of the project that the resource belongs to.
     pub fn project_uid(&self) -> Option<&str> {
         self.annotations
             .get("projectUid")
@@ -56,10 +56,11 @@ impl Metadata {
     }
 }
 
-/// Labels for tags written as `key:value`, or `key` for a bare tag.
+/// Converts tags, written as `key:value` or `key`, to Palette labels.
 ///
 /// ```
-/// let labels = palette_client::labels_from_tags(["env:prod", "gpu"]);
+/// # mod palette_maas { pub use palette_client as palette; }
+/// let labels = palette_maas::palette::labels_from_tags(["env:prod", "gpu"]);
 /// assert_eq!(labels["env"], "prod");
 /// assert_eq!(labels["gpu"], "spectro__tag");
 /// ```
@@ -74,50 +75,52 @@ pub fn labels_from_tags(
         .collect()
 }
 
-/// Name, labels and annotations of a workspace or a cluster group. Mirrors `v1ObjectMeta`.
+/// The name, labels and annotations of a workspace or cluster group. Mirrors `v1ObjectMeta`.
 #[options]
 pub struct MetadataOptions {
-    /// Annotations, among them `description`.
+    /// The annotations of the resource. The `description` annotation holds its description.
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the resource. The Palette console shows them as tags.
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the resource.
     pub name: String,
 }
 
 /// A reference to another resource. Mirrors `v1ObjectReference`, `v1ObjectEntity` and the like.
 #[model(key = "uid", names_any)]
 pub struct Reference {
-    /// The uid.
+    /// The UID of the referenced object.
     pub uid: String,
-    /// The name.
+    /// The name of the referenced object.
     pub name: String,
-    /// What it is, e.g. `spectrocluster`.
+    /// The kind of the referenced resource, such as `spectrocluster`.
     pub kind: String,
 }
 
-/// One step of provisioning or one statement about an object. Mirrors `v1ClusterCondition`.
+/// A status condition of a resource, such as one provisioning step.
 ///
-/// A condition that is false may still become true: Palette tries for ever.
+/// A false condition can still become true, because Palette retries indefinitely.
+///
+/// Mirrors `v1ClusterCondition`.
 #[model]
 pub struct Condition {
-    /// What it is about, e.g. `ControlPlaneNodeAdditionDone`.
+    /// The condition type, such as `ControlPlaneNodeAdditionDone`.
     #[wire("type")]
     pub kind: String,
-    /// `True`, `False` or `Unknown`.
+    /// The status of the condition: `True`, `False` or `Unknown`.
     pub status: String,
-    /// One word for why.
+    /// A short machine-readable reason for the condition.
     pub reason: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// When it was last looked at.
+    /// When the condition was last checked.
     pub last_probe_time: Option<Timestamp>,
-    /// When its status last changed.
+    /// When the status of the condition last changed.
     pub last_transition_time: Option<Timestamp>,
 }
 
 impl Condition {
-    /// Whether it holds.
+    /// Returns whether the status of the condition is `True`.
     pub fn is_true(&self) -> bool {
         self.status.eq_ignore_ascii_case("true")
     }

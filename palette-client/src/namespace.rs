@@ -1,4 +1,4 @@
-//! Namespaces on a cluster and what they may use.
+//! Cluster namespaces and their resource quotas.
 
 use sdk_transport::{
     Error, List,
@@ -9,64 +9,65 @@ use crate::{
     ClusterHandle, Metadata, NamespaceOptions, Reference, ResourceStatus, feature::whole_list,
 };
 
-/// What a namespace, or all whose names fit, may use. Mirrors `v1ClusterNamespaceResource`.
+/// The resource quota for a namespace, or for all namespaces that match a pattern. Mirrors
+/// `v1ClusterNamespaceResource`.
 #[model(key = "metadata/uid")]
 pub struct NamespaceLimits {
-    /// Name and uid.
+    /// The quota's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it may use.
+    /// The resource quota and the namespaces that it applies to.
     pub spec: NamespaceSpec,
-    /// Whether it could be set up.
+    /// Any errors from applying the quota.
     pub status: ResourceStatus,
 }
 
-/// Which namespaces are meant, and what they may use. Mirrors `v1ClusterNamespaceSpec`.
+/// A resource quota and the namespaces that it applies to. Mirrors `v1ClusterNamespaceSpec`.
 #[model]
 pub struct NamespaceSpec {
     /// Whether the name is a regular expression.
     pub is_regex: bool,
-    /// What it belongs to.
+    /// The resource that the namespace belongs to.
     pub related_object: Option<Reference>,
-    /// What they may use.
+    /// The CPU, memory and GPU limits.
     #[wire("resourceAllocation")]
     pub resources: Option<NamespaceResources>,
 }
 
-/// What a namespace may use. Mirrors `v1ClusterNamespaceResourceAllocation`.
+/// The CPU, memory and GPU limits for a namespace. Mirrors `v1ClusterNamespaceResourceAllocation`.
 #[model]
 pub struct NamespaceResources {
-    /// CPU cores.
+    /// Maximum number of CPU cores.
     pub cpu_cores: f64,
-    /// GPUs.
+    /// The GPU limit.
     #[wire("gpuConfig")]
     pub gpu: Option<GpuLimit>,
-    /// Memory, in MiB.
+    /// Maximum memory, in MiB.
     #[wire("memoryMiB")]
     pub memory_mib: f64,
 }
 
-/// GPUs that a namespace may use. Mirrors `v1GpuConfig`.
+/// The GPU limit for a namespace. Mirrors `v1GpuConfig`.
 #[model]
 pub struct GpuLimit {
-    /// The most; -1 means no limit.
+    /// Maximum number of GPUs. -1 means no limit.
     pub limit: i32,
-    /// The maker.
+    /// The GPU vendor.
     pub provider: String,
 }
 
-/// A namespace that is there. Mirrors `v1ClusterNamespace`.
+/// A namespace that exists on a cluster. Mirrors `v1ClusterNamespace`.
 #[model(key = "namespace")]
 pub struct Namespace {
-    /// The name.
+    /// The name of the namespace.
     pub namespace: String,
-    /// The number of volumes that it claims.
+    /// The number of persistent volume claims in the namespace.
     pub pvc_count: f64,
 }
 
-/// The limits of all namespaces of a cluster. Mirrors `v1ClusterNamespaceResourcesUpdateEntity`.
+/// The resource quotas for all namespaces of a cluster. Mirrors `v1ClusterNamespaceResourcesUpdateEntity`.
 #[options(finish = namespaces)]
 pub struct NamespacesOptions {
-    /// The limits; none removes all.
+    /// The complete list of namespace quotas. An empty list removes all quotas.
     pub namespaces: Vec<NamespaceOptions>,
 }
 
@@ -74,9 +75,9 @@ whole_list!(namespaces);
 
 #[calls(noun = "namespace")]
 impl ClusterHandle {
-    /// The namespaces that are there.
+    /// Lists the namespaces on the cluster.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/namespaces`.
+    /// Calls `GET /v1/spectroclusters/{uid}/namespaces`.
     #[get(
         "/v1/spectroclusters/{uid}/namespaces",
         called = "list",
@@ -84,24 +85,24 @@ impl ClusterHandle {
     )]
     pub async fn namespaces(&self) -> Result<Vec<Namespace>, Error>;
 
-    /// What the namespaces may use.
+    /// Lists the resource quotas of the cluster's namespaces.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/config/namespaces`.
+    /// Calls `GET /v1/spectroclusters/{uid}/config/namespaces`.
     #[get("/v1/spectroclusters/{uid}/config/namespaces", called = "limits")]
     pub async fn namespace_limits(&self) -> Result<List<NamespaceLimits>, Error>;
 
-    /// Makes these the only limits of namespaces. Those that are not there are created.
+    /// Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
     ///
-    /// Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces`.
+    /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
     #[put(
         "/v1/spectroclusters/{uid}/config/namespaces",
         called = "replace_limits"
     )]
     pub async fn replace_namespace_limits(&self, options: &NamespacesOptions) -> Result<(), Error>;
 
-    /// Changes what one namespace may use.
+    /// Updates the resource quota of one namespace.
     ///
-    /// Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
+    /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
     #[put(
         "/v1/spectroclusters/{uid}/config/namespaces/{namespace}",
         called = "update_limits"

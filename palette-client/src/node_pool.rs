@@ -1,4 +1,5 @@
-//! Node pools. On the wire they are machine pools: flat when read, split into two halves when written.
+//! Node pools. The Palette API calls them machine pools. Responses are flat, but requests are split into a cloud part
+//! and a pool part.
 
 use std::collections::BTreeMap;
 
@@ -11,264 +12,280 @@ use serde_json::{Map, Value, json};
 
 use crate::{CloudConfig, CloudConfigHandle, IpRange, NameServers, Reference};
 
-/// How the nodes of a pool are replaced. Mirrors `v1UpdateStrategy.type`.
+/// The rolling update strategy of a node pool. Mirrors `v1UpdateStrategy.type`.
 #[open_enum]
 pub enum UpdateStrategyType {
-    /// Expand first: one more node, then one less. Needs a spare machine.
+    /// Expand First: adds a new node before removing an old one. Requires a spare machine.
     ExpandFirst = "RollingUpdateScaleOut",
-    /// Contract first: one node less, then one more.
+    /// Contract First: removes an old node before adding a new one.
     ContractFirst = "RollingUpdateScaleIn",
-    /// As `max_surge` and `max_unavailable` say.
+    /// A custom strategy that uses `max_surge` and `max_unavailable`.
     Custom = "OverrideScaling",
 }
 
-/// What a taint does. Mirrors `v1Taint.effect`.
+/// The effect of a Kubernetes taint. Mirrors `v1Taint.effect`.
 #[open_enum]
 pub enum TaintEffect {
-    /// No new pods.
+    /// New pods are not scheduled on the node unless they tolerate the taint.
     NoSchedule = "NoSchedule",
-    /// Preferably no new pods.
+    /// The scheduler avoids the node for pods that do not tolerate the taint.
     PreferNoSchedule = "PreferNoSchedule",
-    /// No pods.
+    /// Pods that do not tolerate the taint are evicted and are not scheduled on the node.
     NoExecute = "NoExecute",
 }
 
-/// A processor architecture. Mirrors `v1ArchType`.
+/// A CPU architecture. Mirrors `v1ArchType`.
 #[open_enum]
 pub enum Architecture {
-    /// x86-64.
+    /// The 64-bit x86 architecture.
     Amd64 = "amd64",
-    /// ARM, 64 bits.
+    /// The 64-bit ARM architecture.
     Arm64 = "arm64",
 }
 
-/// Whether a worker pool may stay on an older Kubernetes. Mirrors `skipK8sUpgrade`.
+/// Whether a worker pool skips Kubernetes upgrades. Mirrors `skipK8sUpgrade`.
 #[open_enum]
 pub enum SkipKubernetesUpgrade {
-    /// The pool stays as it is.
+    /// The pool keeps its current Kubernetes version.
     Enabled = "enabled",
-    /// The pool follows the control plane.
+    /// The pool is upgraded together with the control plane.
     Disabled = "disabled",
 }
 
-/// A node pool as it is. Mirrors `v1MaasMachinePoolConfig`.
+/// The current configuration of a node pool: a group of nodes with the same role and machine requirements. Mirrors
+/// `v1MaasMachinePoolConfig`.
 #[model(key = "name")]
 pub struct NodePool {
-    /// The name; unique in the cluster.
+    /// The name of the node pool. Unique within the cluster.
     pub name: String,
-    /// The number of nodes that it is to have.
+    /// The desired number of nodes.
     pub size: u32,
-    /// The least nodes, for autoscaling.
+    /// Minimum number of nodes when autoscaling.
     pub min_size: Option<u32>,
-    /// The most nodes, for autoscaling.
+    /// Maximum number of nodes when autoscaling.
     pub max_size: Option<u32>,
-    /// Whether its nodes are the control plane.
+    /// Whether this is the control plane pool.
     pub is_control_plane: bool,
-    /// Whether the control plane takes workloads.
+    /// Whether control plane nodes also run workloads.
     #[wire("useControlPlaneAsWorker")]
     pub workers_on_control_plane: bool,
-    /// Labels of the pool itself, e.g. `control-plane` or `worker`.
+    /// The labels of the pool itself (not of its nodes), such as `control-plane` or `worker`.
     pub labels: Vec<String>,
-    /// What a machine must have.
+    /// The minimum CPU, memory and disk for each machine.
     pub instance_type: InstanceType,
-    /// The resource pool in MAAS.
+    /// The MAAS resource pool to allocate machines from.
     pub resource_pool: String,
-    /// The availability zones in MAAS.
+    /// The MAAS availability zones to allocate machines from.
     pub azs: Vec<String>,
-    /// The tags in MAAS, all of which a machine must have.
+    /// The MAAS tags that each machine must have. All must match.
     pub tags: Vec<String>,
-    /// Whether its nodes are LXD machines.
+    /// Whether the nodes are LXD virtual machines.
     pub use_lxd_vm: bool,
-    /// The network, with fixed addresses.
+    /// The network settings, for nodes with static IP addresses.
     pub network: Option<NodePoolNetwork>,
-    /// How nodes are replaced.
+    /// The rolling update strategy.
     pub update_strategy: Option<UpdateStrategy>,
-    /// How long a node must be ready before the next one is replaced, in seconds.
+    /// How long a new node must be ready before the next node is replaced, in seconds.
     pub node_repave_interval: Option<u32>,
-    /// Whether the pool may stay on an older Kubernetes.
+    /// Whether the pool skips Kubernetes upgrades.
     #[wire("skipK8sUpgrade")]
     pub skip_kubernetes_upgrade: Option<SkipKubernetesUpgrade>,
-    /// Taints of the nodes.
+    /// The Kubernetes taints to apply to the nodes.
     pub taints: Vec<Taint>,
-    /// Labels of the nodes.
+    /// The Kubernetes labels to apply to the nodes.
     pub additional_labels: BTreeMap<String, String>,
-    /// Annotations of the nodes.
+    /// The Kubernetes annotations to apply to the nodes.
     pub additional_annotations: BTreeMap<String, String>,
-    /// Tags of the resources.
+    /// Additional tags for the pool's cloud resources.
     pub additional_tags: BTreeMap<String, String>,
-    /// Properties of the machines.
+    /// The properties of the pool's machines, such as the CPU architecture.
     pub machine_pool_properties: Option<NodePoolProperties>,
-    /// YAML in place of the pack's settings of kubeadm.
+    /// YAML that overrides the kubeadm settings of the Kubernetes pack.
     pub override_kubeadm_configuration: Option<String>,
-    /// YAML that overrides settings of Cluster API.
+    /// YAML that overrides Cluster API settings.
     #[wire("overrideClusterAPIConfig")]
     pub cluster_api_configuration: Option<String>,
-    /// YAML that overrides when a node counts as failed.
+    /// YAML that overrides the machine health check settings.
     #[wire("overrideHealthCheckConfiguration")]
     pub health_check_configuration: Option<String>,
 }
 
-/// What a machine must have at least. Mirrors `v1MaasInstanceType`.
+/// The minimum CPU, memory and disk that a machine must have. Mirrors `v1MaasInstanceType`.
 #[model]
 pub struct InstanceType {
-    /// CPU cores.
+    /// Minimum number of CPU cores.
     #[wire("minCPU")]
     pub min_cpu: Option<u32>,
-    /// Memory, in MiB.
+    /// Minimum memory, in MiB.
     #[wire("minMemInMB")]
     pub min_memory_mib: Option<u32>,
-    /// Disk, in GiB.
+    /// Minimum disk size, in GiB.
     #[wire("minDiskSizeInGB")]
     pub min_disk_gib: Option<u32>,
 }
 
-/// How nodes are replaced. Mirrors `v1UpdateStrategy`.
+/// The rolling update strategy of a node pool, with its limits. Mirrors `v1UpdateStrategy`.
 #[model]
 pub struct UpdateStrategy {
-    /// Which way.
+    /// The strategy: Expand First, Contract First or custom.
     #[wire("type")]
     pub kind: Option<UpdateStrategyType>,
-    /// The most extra nodes: a number or a percentage. For `Custom` only.
+    /// Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
     pub max_surge: Option<String>,
-    /// The most missing nodes: a number or a percentage. For `Custom` only.
+    /// Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
     pub max_unavailable: Option<String>,
 }
 
-/// A taint. Mirrors `v1Taint`.
+/// A Kubernetes node taint. Mirrors `v1Taint`.
 #[model]
 pub struct Taint {
-    /// The key.
+    /// The key of the taint.
     pub key: String,
-    /// The value.
+    /// The value of the taint.
     pub value: String,
-    /// What it does.
+    /// The effect of the taint on pods that do not tolerate it.
     pub effect: Option<TaintEffect>,
-    /// When it was added.
+    /// When the taint was added.
     pub time_added: Option<Timestamp>,
 }
 
 /// Properties of a pool's machines. Mirrors `v1MachinePoolProperties`.
 #[model]
 pub struct NodePoolProperties {
-    /// The architecture.
+    /// The CPU architecture of the machines.
     pub arch_type: Option<Architecture>,
 }
 
-/// A network with fixed addresses. Mirrors `v1MaasNetworkConfig`.
+/// The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfig`.
 #[model]
 pub struct NodePoolNetwork {
     /// The network's name.
     pub network_name: String,
-    /// The IP pool that the addresses come from.
+    /// The IP pool that provides the addresses.
     pub parent_pool_ref: Option<Reference>,
-    /// Whether addresses are fixed.
+    /// Whether nodes get static IP addresses.
     pub static_ip: bool,
-    /// The addresses.
+    /// The address ranges and network settings.
     pub ip_pool: Option<NetworkAddresses>,
 }
 
-/// The addresses that the nodes of a pool get. Mirrors `v1IPPool`.
+/// The address ranges and network settings for the nodes of a pool. Mirrors `v1IPPool`.
 #[model]
 pub struct NetworkAddresses {
-    /// The network's gateway.
+    /// The IP address of the network's default gateway.
     pub gateway: String,
-    /// The DNS servers.
+    /// The DNS servers for the nodes.
     pub nameserver: Option<NameServers>,
-    /// The ranges.
+    /// The IP address ranges.
     pub pools: Vec<IpRange>,
-    /// The length of the network's prefix, e.g. 24.
+    /// The network prefix length, such as 24.
     pub prefix: u32,
-    /// The uid.
+    /// The UID of the IP pool.
     pub uid: String,
 }
 
-/// A node pool as it is to be. Mirrors `v1MaasMachinePoolConfigEntity`.
+/// The desired configuration of a node pool.
+///
+/// Create the options for a control plane pool or a worker pool, and then add machine requirements and an update
+/// strategy.
+///
+/// Mirrors `v1MaasMachinePoolConfigEntity`.
+///
+/// ```
+/// # mod palette_maas { pub use palette_client as palette; }
+/// use palette_maas::palette::{NodePoolOptions, UpdateStrategyType};
+///
+/// let workers = NodePoolOptions::worker_pool("workers", 3, "default")
+///     .min_cpu(8)
+///     .zones(["az1", "az2"])
+///     .update_strategy(UpdateStrategyType::ContractFirst);
+/// ```
 #[options(finish = complete)]
 pub struct NodePoolOptions {
-    /// The name; unique in the cluster.
+    /// The name of the node pool. Unique within the cluster.
     #[wire("poolConfig/name")]
     pub name: String,
     /// The number of nodes. Required.
     #[wire("poolConfig/size")]
     pub size: Option<u32>,
-    /// The least nodes, for autoscaling.
+    /// Minimum number of nodes when autoscaling.
     #[wire("poolConfig/minSize")]
     pub min_size: Option<u32>,
-    /// The most nodes, for autoscaling.
+    /// Maximum number of nodes when autoscaling.
     #[wire("poolConfig/maxSize")]
     pub max_size: Option<u32>,
-    /// Whether its nodes are the control plane.
+    /// Whether this is the control plane pool.
     #[wire("poolConfig/isControlPlane")]
     pub control_plane: bool,
-    /// Whether the control plane takes workloads; without effect on other pools.
+    /// Whether control plane nodes also run workloads. Ignored for worker pools.
     #[wire("poolConfig/useControlPlaneAsWorker")]
     pub workers_on_control_plane: bool,
-    /// Labels of the pool itself. By default `control-plane` or `worker`.
+    /// The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`.
     #[wire("poolConfig/labels")]
     pub labels: Vec<String>,
-    /// CPU cores that a machine must have at least.
+    /// Minimum number of CPU cores for each machine.
     #[wire("cloudConfig/instanceType/minCPU")]
     pub min_cpu: Option<u32>,
-    /// Memory that a machine must have at least, in MiB.
+    /// Minimum memory for each machine, in MiB.
     #[wire("cloudConfig/instanceType/minMemInMB")]
     pub min_memory_mib: Option<u32>,
-    /// Disk that a machine must have at least, in GiB.
+    /// Minimum disk size for each machine, in GiB.
     #[wire("cloudConfig/instanceType/minDiskSizeInGB")]
     pub min_disk_gib: Option<u32>,
-    /// The resource pool in MAAS; the empty text lets machines of all pools through.
+    /// The MAAS resource pool to allocate machines from. An empty string means any resource pool.
     #[wire("cloudConfig/resourcePool")]
     #[written(any_or_named)]
     pub resource_pool: String,
-    /// The availability zones in MAAS.
+    /// The MAAS availability zones to allocate machines from.
     #[wire("cloudConfig/azs")]
     pub zones: Vec<String>,
-    /// The tags in MAAS, all of which a machine must have.
+    /// The MAAS tags that each machine must have. All must match.
     #[wire("cloudConfig/tags")]
     pub tags: Vec<String>,
-    /// Whether its nodes are LXD machines.
+    /// Whether the nodes are LXD virtual machines.
     #[wire("cloudConfig/useLxdVm")]
     pub use_lxd_vm: bool,
-    /// The network, with fixed addresses.
+    /// The network settings, for nodes with static IP addresses.
     #[wire("cloudConfig/network")]
     pub network: Option<NodePoolNetworkOptions>,
-    /// How nodes are replaced. By default expand first.
+    /// The rolling update strategy. Default: Expand First.
     #[wire("poolConfig/updateStrategy/type")]
     pub update_strategy: Option<UpdateStrategyType>,
-    /// The most extra nodes while nodes are replaced, for `Custom`: a number or a percentage.
+    /// Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
     #[wire("poolConfig/updateStrategy/maxSurge")]
     pub max_surge: Option<String>,
-    /// The most missing nodes while nodes are replaced, for `Custom`: a number or a percentage.
+    /// Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
     #[wire("poolConfig/updateStrategy/maxUnavailable")]
     pub max_unavailable: Option<String>,
-    /// How long a node must be ready before the next one is replaced, in seconds. Worker pools only.
+    /// How long a new node must be ready before the next node is replaced, in seconds. Worker pools only.
     #[wire("poolConfig/nodeRepaveInterval")]
     pub node_repave_interval: Option<u32>,
-    /// Whether the pool may stay on an older Kubernetes. Worker pools only.
+    /// Whether the pool skips Kubernetes upgrades. Worker pools only.
     #[wire("poolConfig/skipK8sUpgrade")]
     pub skip_kubernetes_upgrade: Option<SkipKubernetesUpgrade>,
-    /// Taints of the nodes.
+    /// The Kubernetes taints to apply to the nodes.
     #[wire("poolConfig/taints")]
     pub taints: Vec<TaintOptions>,
-    /// Labels of the nodes.
+    /// The Kubernetes labels to apply to the nodes.
     #[wire("poolConfig/additionalLabels")]
     pub node_labels: BTreeMap<String, String>,
-    /// Annotations of the nodes. Whether they work on MAAS depends on the server.
+    /// The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette version.
     #[wire("poolConfig/additionalAnnotations")]
     pub node_annotations: BTreeMap<String, String>,
-    /// Tags of the resources.
+    /// Additional tags for the pool's cloud resources.
     #[wire("poolConfig/additionalTags")]
     pub resource_tags: BTreeMap<String, String>,
-    /// The architecture. By default `amd64`.
+    /// The CPU architecture of the machines. Default: `amd64`.
     #[wire("poolConfig/machinePoolProperties/archType")]
     pub architecture: Option<Architecture>,
-    /// YAML in place of the pack's settings of kubeadm. Worker pools only; whether it works on MAAS depends on
-    /// the server.
+    /// YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only. Support on MAAS depends on
+    /// the Palette version.
     #[wire("poolConfig/overrideKubeadmConfiguration")]
     pub kubeadm_configuration: Option<String>,
-    /// YAML that overrides settings of Cluster API. Newer servers only.
+    /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("poolConfig/overrideClusterAPIConfig")]
     pub cluster_api_configuration: Option<String>,
-    /// YAML that overrides when a node counts as failed. Newer servers only.
+    /// YAML that overrides the machine health check settings. Requires a recent Palette version.
     #[wire("poolConfig/overrideHealthCheckConfiguration")]
     pub health_check_configuration: Option<String>,
 }
@@ -301,36 +318,36 @@ fn complete(given: &Map<String, Value>, body: &mut Map<String, Value>) -> Result
     Ok(())
 }
 
-/// A network with fixed addresses. Mirrors `v1MaasNetworkConfigEntity`.
+/// The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfigEntity`.
 #[options]
 pub struct NodePoolNetworkOptions {
     /// The network's name.
     #[wire("networkName")]
     pub name: String,
-    /// The gateway's IP pool that the addresses come from.
+    /// The UID of the gateway's IP pool that provides the addresses.
     #[wire("parentPoolUid")]
     pub ip_pool_uid: Option<String>,
-    /// Whether addresses are fixed.
+    /// Whether nodes get static IP addresses.
     #[wire("staticIp")]
     pub static_ip: bool,
 }
 
-/// A taint. Mirrors `v1Taint`.
+/// A Kubernetes node taint. Mirrors `v1Taint`.
 #[options]
 pub struct TaintOptions {
-    /// The key.
+    /// The key of the taint.
     pub key: String,
-    /// The value.
+    /// The value of the taint.
     pub value: Option<String>,
-    /// What it does.
+    /// The effect of the taint on pods that do not tolerate it.
     pub effect: Option<TaintEffect>,
-    /// When it was added.
+    /// When the taint was added.
     #[wire("timeAdded")]
     pub time_added: Option<Timestamp>,
 }
 
 impl NodePoolOptions {
-    /// A pool of control-plane nodes.
+    /// Creates options for a control plane pool.
     pub fn control_plane_pool(
         name: impl Into<String>,
         size: u32,
@@ -339,7 +356,7 @@ impl NodePoolOptions {
         Self::worker_pool(name, size, resource_pool).control_plane(true)
     }
 
-    /// A pool of workers.
+    /// Creates options for a worker pool.
     pub fn worker_pool(
         name: impl Into<String>,
         size: u32,
@@ -353,9 +370,10 @@ impl NodePoolOptions {
 }
 
 impl NodePool {
-    /// The options that leave the pool as it is, to change and send back.
+    /// Converts the pool to options that you can modify and send as an update.
     ///
-    /// An update replaces the whole pool, so everything comes along, also the fields that this version does not know.
+    /// An update replaces the whole pool, so the options include every field, even those that this library does not
+    /// model.
     pub fn to_options(&self) -> NodePoolOptions {
         let strategy = self.update_strategy.clone().unwrap_or_default();
         let mut options = NodePoolOptions {
@@ -449,13 +467,15 @@ fn resent(extra: &Map<String, Value>) -> BTreeMap<String, Value> {
 }
 
 impl CloudConfigHandle {
-    /// One node pool.
+    /// Returns a handle for the node pool with this name.
     pub fn node_pool(&self, name: impl Into<String>) -> NodePoolHandle {
         self.client.node_pool(&self.uid, name)
     }
 }
 
-/// One node pool, by the uid of its cluster's cloud configuration and its name.
+/// Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+///
+/// Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
 ///
 /// ```no_run
 /// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
@@ -467,10 +487,10 @@ impl CloudConfigHandle {
 /// ```
 #[calls(node_pool(#[of(CloudConfig)] cloud_config_uid, #[of(NodePool)] pool), noun = "node_pool")]
 impl NodePoolHandle {
-    /// The pool, read from the cloud configuration: the API has no call for one pool.
+    /// Gets the node pool. It is read from the cloud configuration, because the API has no endpoint for a single pool.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) if the cluster has no such pool, and as any call.
+    /// [`NotFound`](ErrorKind::NotFound) if the cluster has no such pool.
     pub async fn get(&self) -> Result<NodePool, Error> {
         let config = self.client.cloud_config(&self.cloud_config_uid);
         let mut pools = config.node_pools().await?;
@@ -491,26 +511,26 @@ impl NodePoolHandle {
         }
     }
 
-    /// Replaces the whole pool: what the options leave out is reset, so say again what is to stay of what
-    /// [`NodePoolHandle::get`] shows.
+    /// Replaces the whole node pool. Fields that you omit are reset, so start from the values that
+    /// [`NodePoolHandle::get`] returns.
     ///
-    /// Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+    /// Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) while the cluster is being provisioned, and as any call.
+    /// [`StateConflict`](ErrorKind::StateConflict) while the cluster is being provisioned.
     #[put("/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}")]
     pub async fn update(&self, options: &NodePoolOptions) -> Result<(), Error>;
 
-    /// Removes the pool and releases its machines. The control plane cannot be removed.
+    /// Deletes the node pool and releases its machines. The control plane pool cannot be deleted.
     ///
-    /// Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+    /// Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
     #[delete("/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}")]
     pub async fn delete(&self) -> Result<(), Error>;
 
-    /// Sets the number of nodes and leaves everything else as it is.
+    /// Scales the node pool to `size` nodes without changing other settings.
     ///
     /// # Errors
-    /// As [`NodePoolHandle::get`] and [`NodePoolHandle::update`].
+    /// The same errors as [`NodePoolHandle::get`] and [`NodePoolHandle::update`].
     pub async fn resize(&self, size: u32) -> Result<(), Error> {
         let pool = self.get().await?;
         self.update(&pool.to_options().size(size)).await

@@ -1,4 +1,4 @@
-//! What waits for somebody's decision, e.g. updates of packs.
+//! Notifications that need a decision, such as pack updates.
 
 use std::collections::BTreeMap;
 
@@ -9,143 +9,145 @@ use sdk_transport::{
 
 use crate::{ClusterHandle, Metadata, Reference};
 
-/// What a notification is about. Mirrors `v1Notification.type`.
+/// The subject of a notification. Mirrors `v1Notification.type`.
 #[open_enum]
 pub enum NotificationType {
-    /// Newer packs.
+    /// Newer pack versions are available.
     PackUpdate = "NotificationPackUpdate",
-    /// A registry that has newer packs.
+    /// A registry has newer packs.
     RegistryUpdate = "NotificationPackRegistryUpdate",
-    /// Nothing in particular.
+    /// The notification has no specific subject.
     None = "NotificationNone",
 }
 
-/// What a notification asks for. Mirrors `v1NotificationAction.actionType`.
+/// The action that a notification requests. Mirrors `v1NotificationAction.actionType`.
 #[open_enum]
 pub enum NotificationActionType {
-    /// To update packs.
+    /// Update the packs.
     UpdatePacks = "NotifyActionPacksUpdate",
-    /// To update a profile.
+    /// Update a cluster profile.
     UpdateProfile = "NotifyActionClusterProfileUpdate",
-    /// To read a registry again.
+    /// Synchronize a pack registry.
     UpdateRegistry = "NotifyActionPackRegistryUpdate",
-    /// To update a cluster.
+    /// Update a cluster.
     UpdateCluster = "NotifyActionClusterUpdate",
-    /// Nothing.
+    /// No action is needed.
     None = "NotifyActionNone",
 }
 
-/// Something that waits for a decision. Mirrors `v1Notification`.
+/// A Palette notification that may need a decision, such as a pack update. Mirrors `v1Notification`.
 #[model(key = "metadata/uid")]
 pub struct Notification {
-    /// What it asks for.
+    /// The action that the notification requests.
     pub action: Option<NotificationAction>,
-    /// Name and uid.
+    /// The notification's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it belongs to.
+    /// The resource that the notification belongs to.
     pub related_object: Option<Reference>,
-    /// Who says so.
+    /// The component that reported the notification.
     pub source: Option<NotificationSource>,
-    /// What it is about.
+    /// The subject of the notification.
     #[wire("type")]
     pub kind: Option<NotificationType>,
 }
 
-/// What a notification asks for. Mirrors `v1NotificationAction`.
+/// The action that a notification requests, and its status. Mirrors `v1NotificationAction`.
 #[model]
 pub struct NotificationAction {
-    /// Whether it has been seen.
+    /// Whether the notification has been acknowledged.
     #[wire("ack")]
     pub is_seen: bool,
-    /// What to do, for people.
+    /// A human-readable description of the requested action.
     #[wire("actionMessage")]
     pub message: String,
-    /// What to do.
+    /// The type of the requested action.
     #[wire("actionType")]
     pub kind: Option<NotificationActionType>,
-    /// What it is about, by kind.
+    /// The events that triggered the notification, grouped by kind.
     pub events: BTreeMap<String, BTreeMap<String, String>>,
-    /// Whether it is settled.
+    /// Whether the notification has been resolved.
     pub is_done: bool,
-    /// Whether it only informs.
+    /// Whether the notification is only informational.
     pub is_info: bool,
-    /// The address to go on at.
+    /// A link to the page where you can take the action.
     pub link: String,
 }
 
-/// Who tells. Mirrors `v1NotificationSource`.
+/// The component that raised a notification. Mirrors `v1NotificationSource`.
 #[model]
 pub struct NotificationSource {
-    /// The component.
+    /// The name of the reporting component.
     pub component: String,
 }
 
-/// Which notifications of a cluster to list, and in which order.
+/// Filter and sort options for listing a cluster's notifications.
 #[options(filter)]
 pub struct NotificationFilter {
-    /// Settled ones, or those that wait. By default both.
+    /// Whether to list only resolved (true) or only open (false) notifications. Default: both.
     #[wire("?isDone")]
     pub is_done: Option<bool>,
-    /// A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or `OR`, without
+    /// spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.creationTimestamp=1`; `-1` means descending.
+    /// The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
-/// Which notifications of the whole scope to list, and in which order.
+/// Filter and sort options for listing all notifications in the project or tenant.
 #[options(filter)]
 pub struct NotificationSearch {
-    /// A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or `OR`, without
+    /// spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.creationTimestamp=1`; `-1` means descending.
+    /// The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
 impl NotificationFilter {
-    /// Those that wait.
+    /// Creates a filter that matches only open notifications.
     pub fn open() -> Self {
         Self::default().is_done(false)
     }
 }
 
-/// What waits for a decision, in the whole scope.
+/// Manages the notifications in the client's project or tenant.
 #[calls(notifications, noun = "notification")]
 impl Notifications {
-    /// The notifications, page by page.
+    /// Lists the notifications, one page at a time.
     ///
-    /// Mirrors `GET /v1/notifications/`.
+    /// Calls `GET /v1/notifications/`.
     #[get("/v1/notifications/")]
     pub fn list(&self, filter: &NotificationSearch) -> Pager<Notification>;
 
-    /// Marks one as seen.
+    /// Marks a notification as acknowledged.
     ///
-    /// Mirrors `PATCH /v1/notifications/{uid}/ack`.
+    /// Calls `PATCH /v1/notifications/{uid}/ack`.
     #[patch("/v1/notifications/{uid}/ack")]
     pub async fn set_seen(&self, #[of(Notification)] uid: &str) -> Result<(), Error>;
 
-    /// Marks one as settled.
+    /// Marks a notification as resolved.
     ///
-    /// Mirrors `PATCH /v1/notifications/{uid}/done`.
+    /// Calls `PATCH /v1/notifications/{uid}/done`.
     #[patch("/v1/notifications/{uid}/done")]
     pub async fn set_done(&self, #[of(Notification)] uid: &str) -> Result<(), Error>;
 }
 
 #[calls(noun = "notification", part = "cluster_notification")]
 impl ClusterHandle {
-    /// What waits for a decision on this cluster, page by page. A gateway's notifications are those of the cluster that it
-    /// runs on.
+    /// Lists the cluster's notifications, one page at a time. For a gateway's notifications, use the cluster that the
+    /// gateway runs on.
     ///
-    /// Mirrors `GET /v1/notifications/{objectKind}/{objectUid}`.
+    /// Calls `GET /v1/notifications/{objectKind}/{objectUid}`.
     #[get("/v1/notifications/spectrocluster/{uid}", called = "list_of_cluster")]
     pub fn notifications(&self, filter: &NotificationFilter) -> Pager<Notification>;
 }

@@ -1,4 +1,4 @@
-//! OCI registries with a name and a password.
+//! OCI registries that use basic authentication.
 
 use std::collections::BTreeMap;
 
@@ -9,186 +9,186 @@ use sdk_transport::{
 
 use crate::{Metadata, RegistryAuth, RegistryAuthOptions, RegistrySummaryStatus, RegistrySync};
 
-/// An OCI registry with a name and a password. Mirrors `v1BasicOciRegistry`.
+/// An OCI registry that uses basic authentication (username and password). Mirrors `v1BasicOciRegistry`.
 #[model(key = "metadata/uid", names(crate::Registry))]
 pub struct BasicOciRegistry {
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The OCI registry's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the OCI registry.
     pub spec: BasicOciRegistrySpec,
-    /// How it is.
+    /// The current status of the OCI registry.
     pub status: OciRegistryStatus,
 }
 
-/// Where such a registry is. Mirrors `v1BasicOciRegistrySpec`.
+/// The endpoint and credentials of an OCI registry that uses basic authentication. Mirrors `v1BasicOciRegistrySpec`.
 #[model]
 pub struct BasicOciRegistrySpec {
-    /// How to log in.
+    /// The authentication settings for the registry.
     pub auth: Option<RegistryAuth>,
-    /// The path of the content below the base path.
+    /// The path of the registry's content, relative to the base path.
     pub base_content_path: String,
-    /// The path below the endpoint.
+    /// The base path of the registry, relative to its endpoint.
     pub base_path: String,
-    /// Whether it holds the manifest of Palette's own packs.
+    /// Whether the registry contains the manifest of Spectro Cloud's packs.
     pub contains_spectro_manifest: bool,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether its packs are read in advance.
+    /// Whether Palette synchronizes (indexes) the registry's packs.
     pub is_sync_supported: bool,
-    /// What it holds.
+    /// The type of content in the registry: Helm charts, packs or Zarf packages.
     pub provider_type: Option<OciContent>,
-    /// The registry's uid.
+    /// The UID of the registry.
     pub registry_uid: String,
-    /// Whom it belongs to.
+    /// The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
     pub scope: String,
 }
 
-/// What an OCI registry holds. Mirrors `v1BasicOciRegistrySpec.providerType`.
+/// The type of content in an OCI registry. Mirrors `v1BasicOciRegistrySpec.providerType`.
 #[open_enum]
 pub enum OciContent {
-    /// Helm charts.
+    /// The registry contains Helm charts.
     Helm = "helm",
-    /// Packs.
+    /// The registry contains Palette packs.
     Pack = "pack",
-    /// Zarf packages.
+    /// The registry contains Zarf packages.
     Zarf = "zarf",
 }
 
-/// An OCI registry with a name and a password, as it is to be. Mirrors `v1BasicOciRegistry`.
+/// The desired configuration of an OCI registry that uses basic authentication. Mirrors `v1BasicOciRegistry`.
 #[options]
 pub struct BasicOciRegistryOptions {
-    /// Annotations.
+    /// The annotations of the OCI registry.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the OCI registry. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the OCI registry.
     #[wire("metadata/name")]
     pub name: String,
-    /// How to log in.
+    /// The authentication settings for the registry.
     #[wire("spec/auth")]
     pub auth: RegistryAuthOptions,
-    /// The path of the content below the base path.
+    /// The path of the registry's content, relative to the base path.
     #[wire("spec/baseContentPath")]
     pub base_content_path: Option<String>,
-    /// The path below the endpoint.
+    /// The base path of the registry, relative to its endpoint.
     #[wire("spec/basePath")]
     pub base_path: Option<String>,
-    /// Whether it holds the manifest of Palette's own packs.
+    /// Whether the registry contains the manifest of Spectro Cloud's packs.
     #[wire("spec/containsSpectroManifest")]
     pub contains_spectro_manifest: Option<bool>,
-    /// The address.
+    /// The endpoint URL of the registry.
     #[wire("spec/endpoint")]
     pub endpoint: String,
-    /// Whether its packs are read in advance.
+    /// Whether Palette synchronizes (indexes) the registry's packs.
     #[wire("spec/isSyncSupported")]
     pub is_sync_supported: Option<bool>,
-    /// What it holds.
+    /// The type of content in the registry: Helm charts, packs or Zarf packages.
     #[wire("spec/providerType")]
     pub provider_type: Option<OciContent>,
-    /// Whom it belongs to.
+    /// The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
     #[wire("spec/scope")]
     pub scope: Option<String>,
 }
 
-/// An OCI registry to try. Mirrors `v1BasicOciRegistrySpec`.
+/// The OCI registry settings to validate. Mirrors `v1BasicOciRegistrySpec`.
 #[options]
 pub struct BasicOciRegistryCheck {
-    /// How to log in.
+    /// The authentication settings for the registry.
     pub auth: RegistryAuthOptions,
-    /// The path of the content below the base path.
+    /// The path of the registry's content, relative to the base path.
     #[wire("baseContentPath")]
     pub base_content_path: Option<String>,
-    /// The path below the endpoint.
+    /// The base path of the registry, relative to its endpoint.
     #[wire("basePath")]
     pub base_path: Option<String>,
-    /// Whether it holds the manifest of Palette's own packs.
+    /// Whether the registry contains the manifest of Spectro Cloud's packs.
     #[wire("containsSpectroManifest")]
     pub contains_spectro_manifest: Option<bool>,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether its packs are read in advance.
+    /// Whether Palette synchronizes (indexes) the registry's packs.
     #[wire("isSyncSupported")]
     pub is_sync_supported: Option<bool>,
-    /// What it holds.
+    /// The type of content in the registry: Helm charts, packs or Zarf packages.
     #[wire("providerType")]
     pub provider_type: Option<OciContent>,
-    /// Whom it belongs to.
+    /// The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
     pub scope: Option<String>,
 }
 
-/// How far an OCI registry has been read. Mirrors `v1OciRegistryStatus`.
+/// The synchronization status of an OCI registry. Mirrors `v1OciRegistryStatus`.
 #[model]
 pub struct OciRegistryStatus {
-    /// How far it has been read.
+    /// The synchronization status of the registry.
     #[wire("syncStatus")]
     pub sync: Option<RegistrySync>,
 }
 
-/// An OCI registry in a list. Mirrors `v1OciRegistry`.
+/// A summary of an OCI registry, as returned by list calls. Mirrors `v1OciRegistry`.
 #[model(
     key = "metadata/uid",
     names(BasicOciRegistry, crate::EcrRegistry, crate::Registry)
 )]
 pub struct OciRegistry {
-    /// Name and uid.
+    /// The OCI registry's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the OCI registry.
     pub spec: OciRegistrySummarySpec,
-    /// How far it has been read.
+    /// The synchronization status of the registry.
     pub status: RegistrySummaryStatus,
 }
 
-/// Where a listed OCI registry is. Mirrors `v1OciRegistrySpec`.
+/// The endpoint, type and scope in an OCI registry summary. Mirrors `v1OciRegistrySpec`.
 #[model]
 pub struct OciRegistrySummarySpec {
-    /// Whether it holds the manifest of Palette's own packs.
+    /// Whether the registry contains the manifest of Spectro Cloud's packs.
     pub contains_spectro_manifest: bool,
-    /// The region.
+    /// The default AWS region, for an ECR registry.
     pub default_region: String,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     pub is_private: bool,
-    /// What it holds.
+    /// The type of content in the registry: Helm charts, packs or Zarf packages.
     pub provider_type: String,
-    /// How to log in: `basic` or `ecr`.
+    /// The registry type: `basic` or `ecr`.
     pub registry_type: String,
-    /// Whom it belongs to.
+    /// The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
     pub scope: String,
 }
 
-/// OCI registries of every kind.
+/// Lists OCI registries of all types.
 #[calls(oci_registries, noun = "oci_registry")]
 impl OciRegistries {
-    /// All of them.
+    /// Lists all OCI registries.
     ///
-    /// Mirrors `GET /v1/registries/oci/summary`.
+    /// Calls `GET /v1/registries/oci/summary`.
     #[get("/v1/registries/oci/summary")]
     pub async fn list(&self) -> Result<List<OciRegistry>, Error>;
 }
 
-/// OCI registries with a name and a password.
+/// Manages OCI registries that use basic authentication.
 #[calls(basic_oci_registries, noun = "basic_oci_registry")]
 impl BasicOciRegistries {
-    /// One registry.
+    /// Gets an OCI registry.
     ///
-    /// Mirrors `GET /v1/registries/oci/{uid}/basic`.
+    /// Calls `GET /v1/registries/oci/{uid}/basic`.
     #[get("/v1/registries/oci/{uid}/basic")]
     pub async fn get(&self, #[of(BasicOciRegistry)] uid: &str) -> Result<BasicOciRegistry, Error>;
 
-    /// Has the server try a registry. Nothing is stored.
+    /// Validates a registry's endpoint and credentials without saving them.
     ///
-    /// Mirrors `POST /v1/registries/oci/basic/validate`.
+    /// Calls `POST /v1/registries/oci/basic/validate`.
     #[post("/v1/registries/oci/basic/validate", reading)]
     pub async fn validate(&self, registry: &BasicOciRegistryCheck) -> Result<(), Error>;
 
-    /// Adds a registry and returns its uid.
+    /// Adds a registry and returns its UID.
     ///
-    /// Mirrors `POST /v1/registries/oci/basic`.
+    /// Calls `POST /v1/registries/oci/basic`.
     #[post("/v1/registries/oci/basic", answer = "uid")]
     pub async fn create(
         &self,
@@ -198,7 +198,7 @@ impl BasicOciRegistries {
 
     /// Replaces a registry's settings.
     ///
-    /// Mirrors `PUT /v1/registries/oci/{uid}/basic`.
+    /// Calls `PUT /v1/registries/oci/{uid}/basic`.
     #[put("/v1/registries/oci/{uid}/basic")]
     pub async fn update(
         &self,
@@ -208,30 +208,31 @@ impl BasicOciRegistries {
 
     /// Removes a registry.
     ///
-    /// Mirrors `DELETE /v1/registries/oci/{uid}/basic`.
+    /// Calls `DELETE /v1/registries/oci/{uid}/basic`.
     #[delete("/v1/registries/oci/{uid}/basic")]
     pub async fn delete(&self, #[of(BasicOciRegistry)] uid: &str) -> Result<(), Error>;
 
-    /// Has the packs read again; see [`BasicOciRegistries::wait_synced`].
+    /// Starts synchronizing the registry's packs. Use [`BasicOciRegistries::wait_synced`] to wait for the result.
     ///
-    /// Mirrors `POST /v1/registries/oci/{uid}/basic/sync`.
+    /// Calls `POST /v1/registries/oci/{uid}/basic/sync`.
     #[post("/v1/registries/oci/{uid}/basic/sync", idempotent)]
     pub async fn sync(&self, #[of(BasicOciRegistry)] uid: &str) -> Result<(), Error>;
 
-    /// How far the packs have been read.
+    /// Gets the synchronization status of the registry.
     ///
-    /// Mirrors `GET /v1/registries/oci/{uid}/basic/sync/status`.
+    /// Calls `GET /v1/registries/oci/{uid}/basic/sync/status`.
     #[get("/v1/registries/oci/{uid}/basic/sync/status")]
     pub async fn sync_status(
         &self,
         #[of(BasicOciRegistry)] uid: &str,
     ) -> Result<RegistrySync, Error>;
 
-    /// Waits until the packs have been read.
+    /// Waits until the registry has finished synchronizing.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_synced(
         &self,
         #[of(BasicOciRegistry)] uid: &str,

@@ -1,4 +1,5 @@
-//! Other names of option types, as people guess them from a call and its object: `UpdateUserOptions` for `UpdateUser`.
+//! Aliases for option types that follow the `<Verb><Resource>Options` pattern, such as `UpdateUserOptions` for
+//! `UpdateUser`.
 
 pub use crate::{
     ApiKeyOptions as CreateApiKeyOptions, BasicOciRegistryOptions as CreateBasicOciRegistryOptions,

@@ -1,4 +1,4 @@
-//! Organizations: how their users log in. Asked without credentials.
+//! Organizations and their login methods.
 
 use sdk_transport::{
     Error,
@@ -7,67 +7,68 @@ use sdk_transport::{
 
 use crate::Client;
 
-/// How the users of an organization log in. Mirrors `v1LoginResponse`.
+/// The login methods of an organization. Mirrors `v1LoginResponse`.
 #[model]
 pub struct LogInMethods {
-    /// The installation's name.
+    /// The environment name of the Palette installation.
     pub app_env: String,
-    /// `password` or `sso`.
+    /// The authentication type: `password` or `sso`.
     pub auth_type: String,
     /// The organization's name.
     pub org_name: String,
-    /// Where to log in.
+    /// The URL to redirect users to for login.
     pub redirect_url: String,
-    /// The installation's domain.
+    /// The root domain of the Palette installation.
     pub root_domain: String,
-    /// The installation's mode, e.g. for FIPS.
+    /// The security mode of the Palette installation, such as FIPS.
     pub security_mode: String,
-    /// The providers that users can log in with.
+    /// The single sign-on (SSO) providers that users can log in with.
     pub sso_logins: Vec<SsoProvider>,
-    /// How many organizations there are.
+    /// The number of organizations (tenants) in the installation.
     pub total_tenants: f64,
 }
 
-/// An organization. Mirrors `v1Organization`.
+/// A Palette organization (tenant) and its login methods. Mirrors `v1Organization`.
 #[model(key = "name")]
 pub struct Organization {
-    /// How its users log in: `password` or `sso`.
+    /// The authentication type: `password` or `sso`.
     pub auth_type: String,
-    /// The name.
+    /// The name of the organization.
     pub name: String,
-    /// Where to log in.
+    /// The URL to redirect users to for login.
     pub redirect_url: String,
-    /// The providers that users can log in with.
+    /// The single sign-on (SSO) providers that users can log in with.
     pub sso_logins: Vec<SsoProvider>,
 }
 
-/// A provider that users can log in with. Mirrors `v1SsoLogin`.
+/// A single sign-on (SSO) provider that users can log in with. Mirrors `v1SsoLogin`.
 #[model(key = "name")]
 pub struct SsoProvider {
-    /// The name for people.
+    /// The display name of the SSO provider.
     pub display_name: String,
-    /// The logo's address.
+    /// The URL of the SSO provider's logo.
     pub logo: String,
-    /// The name.
+    /// The name of the SSO provider.
     pub name: String,
-    /// Where to log in.
+    /// The URL to redirect users to for login.
     pub redirect_uri: String,
 }
 
 #[calls(noun = "organization")]
 impl Client {
-    /// How the users of an organization log in; without a name those of the installation.
+    /// Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
+    /// require credentials.
     ///
-    /// Mirrors `GET /v1/auth/org`.
+    /// Calls `GET /v1/auth/org`.
     #[get("/v1/auth/org", anonymous, tenant, called = "log_in_methods")]
     pub async fn log_in_methods(
         &self,
         #[wire("orgName")] organization: Option<&str>,
     ) -> Result<LogInMethods, Error>;
 
-    /// The organizations that the credentials' user belongs to.
+    /// Lists the organizations that the current user belongs to.
     ///
-    /// Mirrors `GET /v1/auth/orgs`.
+    /// Calls `GET /v1/auth/orgs`.
     #[get("/v1/auth/orgs", tenant, called = "list", answer = "organizations")]
     pub async fn organizations(&self) -> Result<Vec<Organization>, Error>;
 }

@@ -9,488 +9,490 @@ use sdk_transport::{
 
 use crate::{Metadata, Reference, Registry};
 
-/// Where a pack comes from. Mirrors `v1PackType`.
+/// The source type of a pack. Mirrors `v1PackType`.
 #[open_enum]
 pub enum PackType {
-    /// A pack of Palette's own registries.
+    /// A pack in Palette's native format.
     Spectro = "spectro",
     /// A Helm chart.
     Helm = "helm",
-    /// Manifests.
+    /// A set of raw Kubernetes manifests.
     Manifest = "manifest",
     /// An OCI artifact.
     Oci = "oci",
 }
 
-/// The layer that a pack fills. Mirrors `v1PackLayer`.
+/// The layer of a cluster profile that a pack provides. Mirrors `v1PackLayer`.
 #[open_enum]
 pub enum PackLayer {
-    /// Kernel.
+    /// The kernel layer.
     Kernel = "kernel",
-    /// Operating system.
+    /// The operating system layer.
     Os = "os",
-    /// Kubernetes.
+    /// The Kubernetes layer.
     Kubernetes = "k8s",
-    /// Network.
+    /// The network (CNI) layer.
     Network = "cni",
-    /// Storage.
+    /// The storage (CSI) layer.
     Storage = "csi",
-    /// Anything above.
+    /// An add-on on top of the infrastructure layers.
     AddOn = "addon",
 }
 
-/// A pack of a profile. Mirrors `v1PackRef` and `v1PackRefSummary`.
+/// A pack: one layer of a cluster profile, such as the OS, Kubernetes or an add-on. Mirrors `v1PackRef` and
+/// `v1PackRefSummary`.
 #[model]
 pub struct Pack {
-    /// The name, e.g. `kubernetes`.
+    /// The name of the pack, such as `kubernetes`.
     pub name: String,
-    /// The layer that it fills.
+    /// The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
     pub layer: Option<PackLayer>,
-    /// Where it comes from.
+    /// The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
     #[wire("type")]
     pub kind: Option<PackType>,
-    /// The version.
+    /// The version of the pack.
     pub version: String,
-    /// The version's tag, which may move, e.g. `1.30.x`.
+    /// The version tag, such as `1.30.x`. A tag can point to newer versions over time.
     pub tag: String,
-    /// The uid in its registry.
+    /// The UID of the pack in its registry.
     pub pack_uid: String,
-    /// The registry.
+    /// The UID of the registry that provides the pack.
     pub registry_uid: String,
-    /// The digest.
+    /// The content digest of the pack.
     pub digest: String,
-    /// The values, in YAML.
+    /// The pack's values, as YAML.
     pub values: String,
-    /// Whether it can no longer be used.
+    /// Whether the pack is invalid and can no longer be used.
     pub is_invalid: bool,
-    /// Why it can no longer be used.
+    /// The reason why the pack is invalid.
     #[wire("inValidReason")]
     pub invalid_reason: String,
-    /// The manifests that belong to it.
+    /// The Kubernetes manifests attached to the pack.
     pub manifests: Vec<Reference>,
-    /// Annotations.
+    /// The annotations of the pack.
     pub annotations: BTreeMap<String, String>,
-    /// The logo's address.
+    /// The URL of the pack's logo.
     pub logo: String,
-    /// Values by name that the registry needs.
+    /// Named parameters that the registry needs for the pack.
     pub params: BTreeMap<String, String>,
-    /// Ready-made values.
+    /// Presets: predefined sets of values for the pack.
     pub presets: Vec<PackPreset>,
-    /// The fields of its values.
+    /// The schema of the pack's values.
     pub schema: Vec<PackField>,
-    /// The registry's address.
+    /// The address of the registry that provides the pack.
     pub server: String,
-    /// The add-on's kind.
+    /// The add-on category, such as `monitoring`.
     pub addon_type: String,
-    /// The name for people.
+    /// The display name of the pack.
     pub display_name: String,
-    /// The logo's address.
+    /// The URL of the pack's logo.
     pub logo_url: String,
-    /// The add-on's kind, more closely.
+    /// The add-on subcategory.
     pub addon_sub_type: String,
-    /// The clouds, e.g. `maas` or `all`.
+    /// The cloud types that the pack supports, such as `maas` or `all`.
     pub cloud_types: Vec<String>,
-    /// When its support ends.
+    /// The end-of-life date of the pack.
     pub eol: String,
-    /// The group.
+    /// The group that the pack belongs to.
     pub group: String,
-    /// What can be asked of it.
+    /// The pack's template, with its input and output parameters.
     pub template: Option<PackTemplate>,
 }
 
-/// The values of one pack on one cluster, in place of the profile's. Mirrors `v1PackValuesEntity`.
+/// Cluster-specific values for one pack, which override the profile's values. Mirrors `v1PackValuesEntity`.
 #[options(new = false)]
 pub struct PackOptions {
     /// The pack's name.
     pub name: String,
-    /// The version's tag.
+    /// The version tag of the pack.
     pub tag: Option<String>,
-    /// Where it comes from.
+    /// The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
     #[wire("type")]
     pub kind: Option<PackType>,
-    /// The whole values, in YAML.
+    /// The complete values of the pack, as YAML.
     pub values: Option<String>,
-    /// Manifests in place of the profile's.
+    /// Manifests that override those in the profile.
     pub manifests: Vec<ManifestOptions>,
 }
 
 impl PackOptions {
-    /// These values (YAML) for this pack.
+    /// Creates options that set a pack's values to the given YAML.
     pub fn new(name: impl Into<String>, values: impl Into<String>) -> Self {
         Self::default().name(name).values(values)
     }
 }
 
-/// A manifest of a pack on one cluster. Mirrors `v1ManifestRefUpdateEntity`.
+/// A manifest that is attached to a pack on one cluster. Mirrors `v1ManifestRefUpdateEntity`.
 #[options]
 pub struct ManifestOptions {
     /// The manifest's name.
     pub name: String,
-    /// Its uid.
+    /// The UID of the manifest.
     pub uid: Option<String>,
-    /// Its content, in YAML.
+    /// The manifest content, as YAML.
     pub content: Option<String>,
 }
 
-/// Ready-made values of a pack. Mirrors `v1PackPreset`.
+/// A preset: a predefined set of values for a pack. Mirrors `v1PackPreset`.
 #[model(key = "name")]
 pub struct PackPreset {
-    /// The values that it sets, in YAML.
+    /// The values that the preset adds, as YAML.
     pub add: String,
-    /// The name for people.
+    /// The display name of the preset.
     pub display_name: String,
-    /// The group; one of each can be chosen.
+    /// The preset group. Only one preset in each group can be selected.
     pub group: String,
-    /// The name.
+    /// The name of the preset.
     pub name: String,
-    /// The keys that it removes.
+    /// The keys that the preset removes from the values.
     pub remove: Vec<String>,
 }
 
-/// A field of a pack's values. Mirrors `v1PackSchema`.
+/// The schema of one field in a pack's values. Mirrors `v1PackSchema`.
 #[model(key = "name")]
 pub struct PackField {
-    /// The format.
+    /// The expected format of the value.
     pub format: String,
-    /// Hints for people.
+    /// Hints that help users fill in the field.
     pub hints: Vec<String>,
-    /// The values to choose from.
+    /// The allowed values.
     pub list_options: Vec<String>,
-    /// The name.
+    /// The name of the field.
     pub name: String,
-    /// Whether it cannot be changed.
+    /// Whether the field is read-only.
     pub readonly: bool,
-    /// What the value must match.
+    /// A regular expression that the value must match.
     pub regex: String,
     /// Whether a value is required.
     pub required: bool,
-    /// What kind of value it is.
+    /// The data type of the value.
     #[wire("type")]
     pub kind: String,
 }
 
-/// What can be asked of a pack without its values being written by hand. Mirrors `v1PackTemplate`.
+/// A pack template, which lets you configure a pack through parameters instead of raw YAML. Mirrors `v1PackTemplate`.
 #[model]
 pub struct PackTemplate {
-    /// The manifest, in YAML.
+    /// The template's manifest, as YAML.
     pub manifest: String,
-    /// What can be asked of it.
+    /// The input and output parameters of the template.
     pub parameters: Option<PackParameters>,
-    /// The values, in YAML.
+    /// The pack's values, as YAML.
     pub values: String,
 }
 
-/// What can be set in a pack, and what it tells. Mirrors `v1PackTemplateParameters`.
+/// The input and output parameters of a pack template. Mirrors `v1PackTemplateParameters`.
 #[model]
 pub struct PackParameters {
-    /// What can be set.
+    /// The input parameters, which you can set.
     #[wire("inputParameters")]
     pub inputs: Vec<PackParameter>,
-    /// What it tells.
+    /// The output parameters, which the pack provides.
     #[wire("outputParameters")]
     pub outputs: Vec<PackParameter>,
 }
 
-/// Something that can be set in a pack. Mirrors `v1PackTemplateParameter`.
+/// An input or output parameter of a pack template. Mirrors `v1PackTemplateParameter`.
 #[model(key = "name")]
 pub struct PackParameter {
-    /// What it is, for people.
+    /// A description of the parameter.
     pub description: String,
-    /// The name for people.
+    /// The display name of the parameter.
     pub display_name: String,
-    /// The format.
+    /// The expected format of the value.
     pub format: String,
-    /// Whether people do not see it.
+    /// Whether the parameter is hidden in the Palette console.
     pub hidden: bool,
-    /// The values to choose from.
+    /// The allowed values.
     pub list_options: Vec<String>,
-    /// The name.
+    /// The name of the parameter.
     pub name: String,
-    /// Whether it may be left out.
+    /// Whether the parameter is optional.
     pub optional: bool,
-    /// What to choose from.
+    /// The choices available for the parameter.
     pub options: BTreeMap<String, PackParameterChoice>,
-    /// Whether it cannot be changed.
+    /// Whether the parameter is read-only.
     pub read_only: bool,
-    /// What the value must match.
+    /// A regular expression that the value must match.
     pub regex: String,
-    /// The key that it sets.
+    /// The key in the pack's values that the parameter sets.
     pub target_key: String,
-    /// What kind of value it is.
+    /// The data type of the value.
     #[wire("type")]
     pub kind: String,
-    /// The value.
+    /// The value of the parameter.
     pub value: String,
 }
 
-/// A value to choose for something that can be set in a pack. Mirrors `v1PackTemplateParameterOption`.
+/// One choice for a pack template parameter. Mirrors `v1PackTemplateParameterOption`.
 #[model]
 pub struct PackParameterChoice {
-    /// The packs that it needs.
+    /// The packs that this choice depends on.
     pub dependencies: Vec<PackDependency>,
-    /// What it is, for people.
+    /// A description of the choice.
     pub description: String,
-    /// The name for people.
+    /// The display name of the choice.
     pub label: String,
 }
 
-/// A pack that another one needs. Mirrors `v1PackDependency`.
+/// A pack that another pack depends on. Mirrors `v1PackDependency`.
 #[model(key = "name")]
 pub struct PackDependency {
-    /// The layer that it fills.
+    /// The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
     pub layer: String,
-    /// The name.
+    /// The name of the dependency.
     pub name: String,
-    /// Whether it cannot be changed.
+    /// Whether the dependency is read-only.
     pub read_only: bool,
 }
 
 /// One version of a pack in a registry. Mirrors `v1PackSummary`.
 #[model(key = "metadata/uid")]
 pub struct PackVersion {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The pack version's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the pack version.
     pub spec: Pack,
 }
 
-/// A pack with the registries that have it. Mirrors `v1PackMetadata`.
+/// A pack and the registries that provide it. Mirrors `v1PackMetadata`.
 #[model]
 pub struct PackFamily {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The pack's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it is, and where it is to be had.
+    /// The pack's details and the registries that provide it.
     pub spec: PackFamilySpec,
 }
 
-/// What a pack is, and where it is to be had. Mirrors `v1PackMetadataSpec`.
+/// The details of a pack and the registries that provide it. Mirrors `v1PackMetadataSpec`.
 #[model]
 pub struct PackFamilySpec {
-    /// The add-on's kind, more closely.
+    /// The add-on subcategory.
     pub addon_sub_type: String,
-    /// The add-on's kind.
+    /// The add-on category, such as `monitoring`.
     pub addon_type: String,
-    /// The clouds, e.g. `maas` or `all`.
+    /// The cloud types that the pack supports, such as `maas` or `all`.
     pub cloud_types: Vec<String>,
-    /// The name for people.
+    /// The display name of the pack.
     pub display_name: String,
-    /// The group.
+    /// The group that the pack belongs to.
     pub group: String,
-    /// The layer that it fills.
+    /// The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
     pub layer: Option<PackLayer>,
-    /// The name.
+    /// The name of the pack.
     pub name: String,
-    /// The registries that have it, with the newest version.
+    /// The registries that provide the pack, each with its latest version.
     pub registries: Vec<PackInRegistry>,
-    /// Where it comes from.
+    /// The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
     #[wire("type")]
     pub kind: Option<PackType>,
 }
 
-/// A pack in one registry. Mirrors `v1RegistryPackMetadata`.
+/// The latest version of a pack in one registry. Mirrors `v1RegistryPackMetadata`.
 #[model(names(Registry))]
 pub struct PackInRegistry {
-    /// The annotations.
+    /// The annotations of the pack.
     pub annotations: BTreeMap<String, String>,
-    /// The uid of the newest version.
+    /// The UID of the pack's latest version.
     pub latest_pack_uid: String,
-    /// The newest version.
+    /// The latest version of the pack.
     pub latest_version: String,
-    /// The logo's address.
+    /// The URL of the pack's logo.
     pub logo_url: String,
     /// The registry's name.
     pub name: String,
-    /// Whom it belongs to.
+    /// The scope that owns the registry, such as `tenant` or `system`.
     pub scope: String,
-    /// The registry's uid.
+    /// The UID of the registry.
     pub uid: String,
 }
 
 /// All versions of a pack in a registry, with their values. Mirrors `v1PackTagEntity`.
 #[model]
 pub struct PackVersions {
-    /// The add-on's kind, more closely.
+    /// The add-on subcategory.
     pub addon_sub_type: String,
-    /// The add-on's kind.
+    /// The add-on category, such as `monitoring`.
     pub addon_type: String,
-    /// The clouds, e.g. `maas` or `all`.
+    /// The cloud types that the pack supports, such as `maas` or `all`.
     pub cloud_types: Vec<String>,
-    /// The name for people.
+    /// The display name of the pack.
     pub display_name: String,
-    /// The layer that it fills.
+    /// The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
     pub layer: Option<PackLayer>,
-    /// The logo's address.
+    /// The URL of the pack's logo.
     pub logo_url: String,
-    /// The name.
+    /// The name of the pack.
     pub name: String,
-    /// The versions with their values.
+    /// The values of each version of the pack.
     pub pack_values: Vec<PackValues>,
-    /// The registry's uid.
+    /// The UID of the registry.
     pub registry_uid: String,
-    /// The versions.
+    /// The available versions of the pack.
     pub tags: Vec<PackTag>,
 }
 
-/// A version of a pack. Mirrors `v1PackTags`.
+/// A version tag of a pack. Mirrors `v1PackTags`.
 #[model]
 pub struct PackTag {
-    /// The group.
+    /// The group that the pack belongs to.
     pub group: String,
-    /// The pack's uid.
+    /// The UID of the pack.
     pub pack_uid: String,
-    /// The tags of the versions below which it stands.
+    /// The broader tags that include this version, such as `1.30.x`.
     pub parent_tags: Vec<String>,
-    /// The tag.
+    /// The version tag.
     pub tag: String,
-    /// The version.
+    /// The pack version that the tag refers to.
     pub version: String,
 }
 
 /// The values of one version of a pack. Mirrors `v1PackUidValues`.
 #[model]
 pub struct PackValues {
-    /// The annotations.
+    /// The annotations of the pack.
     pub annotations: BTreeMap<String, String>,
-    /// The packs that it needs.
+    /// The packs that this version depends on.
     pub dependencies: Vec<PackReference>,
-    /// The pack's uid.
+    /// The UID of the pack.
     pub pack_uid: String,
-    /// Ready-made values.
+    /// Presets: predefined sets of values for the pack.
     pub presets: Vec<PackPreset>,
-    /// What it is, in Markdown.
+    /// The pack's README, in Markdown.
     pub readme: String,
-    /// The fields of the values.
+    /// The schema of the pack's values.
     pub schema: Vec<PackField>,
-    /// What it consists of.
+    /// The pack's template, with its input and output parameters.
     pub template: Option<PackTemplate>,
-    /// The values, in YAML.
+    /// The pack's values, as YAML.
     pub values: String,
 }
 
-/// A pack that another one needs. Mirrors `v1PackDependencyMeta`.
+/// A pack that another pack depends on. Mirrors `v1PackDependencyMeta`.
 #[model]
 pub struct PackReference {
-    /// The name for people.
+    /// The display name of the pack.
     pub display_name: String,
-    /// The logo's address.
+    /// The URL of the pack's logo.
     pub logo_url: String,
-    /// The name.
+    /// The name of the pack.
     pub name: String,
-    /// The registry's uid.
+    /// The UID of the registry.
     pub registry_uid: String,
-    /// The uid.
+    /// The UID of the pack.
     pub uid: String,
-    /// The version.
+    /// The version of the pack.
     pub version: String,
 }
 
-/// Which packs to list, and in which order.
+/// Filter and sort options for listing packs.
 #[options(filter)]
 pub struct PackFilter {
-    /// A condition like `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`. Join conditions with
+    /// `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
-/// Which packs to search for. Mirrors `v1PackFilterSpec`.
+/// A filter for searching packs. Mirrors `v1PackFilterSpec`.
 #[options(filter)]
 pub struct PackSearch {
-    /// Exactly this name.
+    /// Only results with exactly this name.
     #[wire("filter/name/eq")]
     pub name: Option<String>,
-    /// A part of the name.
+    /// Only results whose name contains this text.
     #[wire("filter/name/contains")]
     pub name_contains: Option<String>,
-    /// A part of the name for people.
+    /// Only packs whose display name contains this text.
     #[wire("filter/displayName/contains")]
     pub display_name_contains: Option<String>,
-    /// The layers that they fill.
+    /// Only packs for these layers.
     #[wire("filter/layer")]
     pub layers: Option<Vec<PackLayer>>,
-    /// Where they come from.
+    /// Only packs of these types, such as Helm charts.
     #[wire("filter/type")]
     pub kinds: Option<Vec<PackType>>,
-    /// The clouds, e.g. `maas`.
+    /// Only results for these cloud types, such as `maas`.
     #[wire("filter/environment")]
     pub clouds: Option<Vec<String>>,
-    /// The registries' uids.
+    /// Only packs in the registries with these UIDs.
     #[wire("filter/registryUid")]
     pub registry_uids: Option<Vec<String>>,
-    /// The add-ons' kinds, e.g. `monitoring`.
+    /// Only add-ons in these categories, such as `monitoring`.
     #[wire("filter/addOnType")]
     pub addon_types: Option<Vec<String>>,
-    /// The add-ons' kinds, more closely.
+    /// Only add-ons in these subcategories.
     #[wire("filter/addOnSubType")]
     pub addon_sub_types: Option<Vec<String>>,
-    /// The states, e.g. `deprecated`.
+    /// Only packs in these states, such as `deprecated`.
     #[wire("filter/state")]
     pub states: Option<Vec<String>>,
-    /// Who made them, e.g. `spectrocloud` or `community`.
+    /// Only packs from these sources, such as `spectrocloud` or `community`.
     #[wire("filter/source")]
     pub sources: Option<Vec<String>>,
-    /// Those that follow FIPS, or the others.
+    /// Whether to list only FIPS-compliant (true) or only non-compliant (false) packs.
     #[wire("filter/isFips")]
     pub is_fips: Option<bool>,
 }
 
-/// Which versions of a pack to answer.
+/// A filter for listing the versions of a pack.
 #[options(filter)]
 pub struct PackVersionFilter {
-    /// The cloud, e.g. `maas`.
+    /// Only versions for this cloud type, such as `maas`.
     #[wire("?cloudType")]
     pub cloud: Option<String>,
-    /// The layer.
+    /// Only versions for this layer.
     #[wire("?layer")]
     pub layer: Option<PackLayer>,
-    /// The states, with commas.
+    /// Only versions in these states, separated by commas.
     #[wire("?states")]
     pub states: Option<String>,
 }
 
-/// The packs of all registries.
+/// Searches and reads the packs in all registries.
 #[calls(packs, noun = "pack")]
 impl Packs {
-    /// Every version of every pack with its values, page by page.
+    /// Lists every version of every pack with its values, one page at a time.
     ///
-    /// Mirrors `GET /v1/packs`.
+    /// Calls `GET /v1/packs`.
     #[get("/v1/packs")]
     pub fn list(&self, filter: &PackFilter) -> Pager<PackVersion>;
 
-    /// The packs with the registries that have them, page by page.
+    /// Searches for packs and the registries that provide them, one page at a time.
     ///
-    /// Mirrors `POST /v1/packs/search`.
+    /// Calls `POST /v1/packs/search`.
     #[post("/v1/packs/search", reading)]
     pub fn search(&self, filter: &PackSearch) -> Pager<PackFamily>;
 
-    /// One version of a pack with its values, by the uid of that version.
+    /// Gets one version of a pack, including its values. Pass the UID of that version.
     ///
-    /// Mirrors `GET /v1/packs/{uid}`.
+    /// Calls `GET /v1/packs/{uid}`.
     #[get("/v1/packs/{uid}")]
     pub async fn get(&self, #[of(PackVersion)] uid: &str) -> Result<PackVersions, Error>;
 
-    /// What a pack is, in Markdown, by the uid of a version.
+    /// Gets a pack's README, in Markdown. Pass the UID of a pack version.
     ///
-    /// Mirrors `GET /v1/packs/{uid}/readme`.
+    /// Calls `GET /v1/packs/{uid}/readme`.
     #[get("/v1/packs/{uid}/readme", answer = "readme")]
     pub async fn readme(&self, #[of(PackVersion)] uid: &str) -> Result<String, Error>;
 
-    /// All versions of a pack in one registry, with their values.
+    /// Gets all versions of a pack in one registry, including their values.
     ///
-    /// Mirrors `GET /v1/packs/{packName}/registries/{registryUid}`.
+    /// Calls `GET /v1/packs/{packName}/registries/{registryUid}`.
     #[get("/v1/packs/{name}/registries/{registry_uid}")]
     pub async fn versions(
         &self,

@@ -1,4 +1,4 @@
-//! Registries of packs in Palette's own format.
+//! Pack registries in Palette's native format.
 
 use sdk_transport::{
     Error, Pager, WaitOptions,
@@ -7,108 +7,109 @@ use sdk_transport::{
 
 use crate::{Metadata, RegistryAuth, RegistryFilter, RegistrySummaryStatus, RegistrySync};
 
-/// A registry of packs. Mirrors `v1PackRegistry`.
+/// A registry of packs in Palette's native format. Mirrors `v1PackRegistry`.
 #[model(key = "metadata/uid", names(crate::Registry))]
 pub struct PackRegistry {
-    /// The version of the resource's schema.
+    /// The API version of the resource's schema.
     pub api_version: String,
-    /// The kind of resource.
+    /// The resource kind, as reported by Palette.
     pub kind: String,
-    /// Name and uid.
+    /// The pack registry's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the pack registry.
     pub spec: PackRegistrySpec,
-    /// How it is.
+    /// The current status of the pack registry.
     pub status: PackRegistryStatus,
 }
 
-/// Where a registry of packs is. Mirrors `v1PackRegistrySpec`.
+/// The endpoint and credentials of a pack registry. Mirrors `v1PackRegistrySpec`.
 #[model]
 pub struct PackRegistrySpec {
-    /// How to log in.
+    /// The authentication settings for the registry.
     pub auth: Option<RegistryAuth>,
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// The name.
+    /// The name of the pack registry.
     pub name: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     #[wire("private")]
     pub is_private: bool,
-    /// The registry's uid.
+    /// The UID of the registry.
     pub registry_uid: String,
-    /// Whom it belongs to.
+    /// The scope that owns the pack registry, such as `project`, `tenant` or `system`.
     pub scope: String,
 }
 
-/// How far a registry of packs has been read. Mirrors `v1PackRegistryStatus`.
+/// The synchronization status of a pack registry. Mirrors `v1PackRegistryStatus`.
 #[model]
 pub struct PackRegistryStatus {
-    /// How far it has been read.
+    /// The synchronization status of the registry.
     #[wire("packSyncStatus")]
     pub sync: Option<RegistrySync>,
 }
 
-/// A registry of packs in a list. Mirrors `v1PackRegistrySummary`.
+/// A summary of a pack registry, as returned by list calls. Mirrors `v1PackRegistrySummary`.
 #[model(key = "metadata/uid", names(PackRegistry, crate::Registry))]
 pub struct PackRegistrySummary {
-    /// Name and uid.
+    /// The pack registry's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the pack registry.
     pub spec: PackRegistrySummarySpec,
-    /// How far it has been read.
+    /// The synchronization status of the registry.
     pub status: RegistrySummaryStatus,
 }
 
-/// Where a listed registry of packs is. Mirrors `v1PackRegistrySpecSummary`.
+/// The endpoint and scope in a pack registry summary. Mirrors `v1PackRegistrySpecSummary`.
 #[model]
 pub struct PackRegistrySummarySpec {
-    /// The address.
+    /// The endpoint URL of the registry.
     pub endpoint: String,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     #[wire("private")]
     pub is_private: bool,
-    /// Whom it belongs to.
+    /// The scope that owns the pack registry, such as `project`, `tenant` or `system`.
     pub scope: String,
 }
 
-/// Registries of packs.
+/// Lists and synchronizes pack registries.
 #[calls(pack_registries, noun = "pack_registry")]
 impl PackRegistries {
-    /// All of them, page by page.
+    /// Lists the pack registries, one page at a time.
     ///
-    /// Mirrors `GET /v1/registries/pack`.
+    /// Calls `GET /v1/registries/pack`.
     #[get("/v1/registries/pack")]
     pub fn list(&self, filter: &RegistryFilter) -> Pager<PackRegistry>;
 
-    /// All of them at a glance, page by page.
+    /// Lists summaries of the pack registries, one page at a time.
     ///
-    /// Mirrors `GET /v1/registries/pack/summary`.
+    /// Calls `GET /v1/registries/pack/summary`.
     #[get("/v1/registries/pack/summary")]
     pub fn summaries(&self, filter: &RegistryFilter) -> Pager<PackRegistrySummary>;
 
-    /// One registry.
+    /// Gets a pack registry.
     ///
-    /// Mirrors `GET /v1/registries/pack/{uid}`.
+    /// Calls `GET /v1/registries/pack/{uid}`.
     #[get("/v1/registries/pack/{uid}")]
     pub async fn get(&self, #[of(PackRegistry)] uid: &str) -> Result<PackRegistry, Error>;
 
-    /// Has the packs read again; see [`PackRegistries::wait_synced`].
+    /// Starts synchronizing the registry's packs. Use [`PackRegistries::wait_synced`] to wait for the result.
     ///
-    /// Mirrors `POST /v1/registries/pack/{uid}/sync`.
+    /// Calls `POST /v1/registries/pack/{uid}/sync`.
     #[post("/v1/registries/pack/{uid}/sync", idempotent)]
     pub async fn sync(&self, #[of(PackRegistry)] uid: &str) -> Result<(), Error>;
 
-    /// How far the packs have been read.
+    /// Gets the synchronization status of the registry.
     ///
-    /// Mirrors `GET /v1/registries/pack/{uid}/sync/status`.
+    /// Calls `GET /v1/registries/pack/{uid}/sync/status`.
     #[get("/v1/registries/pack/{uid}/sync/status")]
     pub async fn sync_status(&self, #[of(PackRegistry)] uid: &str) -> Result<RegistrySync, Error>;
 
-    /// Waits until the packs have been read.
+    /// Waits until the registry has finished synchronizing.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_synced(
         &self,
         #[of(PackRegistry)] uid: &str,

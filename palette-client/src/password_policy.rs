@@ -1,4 +1,4 @@
-//! The password policy: what passwords must be like, and how long they hold.
+//! The tenant's password policy.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -9,68 +9,69 @@ use serde_json::{Map, Value};
 
 use crate::TenantSettings;
 
-/// What passwords must be like. Mirrors `v1TenantPasswordPolicyEntity`.
+/// The complexity and expiry rules for user passwords. Mirrors `v1TenantPasswordPolicyEntity`.
 #[model]
 pub struct PasswordPolicy {
-    /// After how many days a password expires.
+    /// The number of days after which a password expires.
     #[wire("expiryDurationInDays")]
     pub expiry_days: i64,
-    /// How many days before that the user is reminded for the first time.
+    /// The number of days before expiry at which the user gets the first reminder.
     #[wire("firstReminderInDays")]
     pub reminder_days: i64,
-    /// Whether `regex` holds instead of the numbers.
+    /// Whether `regex` is used instead of the length and character rules.
     pub is_regex: bool,
     /// The regular expression that passwords must match.
     pub regex: String,
-    /// The fewest characters.
+    /// Minimum password length.
     pub min_length: i64,
-    /// The most characters.
+    /// Maximum password length.
     pub max_length: i64,
-    /// The fewest upper-case letters.
+    /// Minimum number of uppercase letters.
     #[wire("minNumOfBlockLetters")]
     pub min_uppercase: i64,
-    /// The fewest lower-case letters.
+    /// Minimum number of lowercase letters.
     #[wire("minNumOfSmallLetters")]
     pub min_lowercase: i64,
-    /// The fewest digits.
+    /// Minimum number of digits.
     #[wire("minNumOfDigits")]
     pub min_digits: i64,
-    /// The fewest special characters.
+    /// Minimum number of special characters.
     #[wire("minNumOfSpecialCharacters")]
     pub min_special: i64,
-    /// When it was created.
+    /// When the password policy was created.
     pub creation_timestamp: Option<Timestamp>,
-    /// When it last changed.
+    /// When the password policy was last modified.
     pub update_timestamp: Option<Timestamp>,
 }
 
-/// What passwords must be like: either a regular expression or numbers. Mirrors `v1TenantPasswordPolicyEntity`.
+/// The desired password policy. Set either a regular expression or the length and character rules. Mirrors
+/// `v1TenantPasswordPolicyEntity`.
 #[options(finish = regex_or_numbers)]
 pub struct PasswordPolicyOptions {
-    /// After how many days a password expires.
+    /// The number of days after which a password expires.
     #[wire("expiryDurationInDays")]
     pub expiry_days: Option<u32>,
-    /// How many days before that the user is reminded for the first time.
+    /// The number of days before expiry at which the user gets the first reminder.
     #[wire("firstReminderInDays")]
     pub reminder_days: Option<u32>,
-    /// The regular expression that passwords must match. The numbers of characters do not hold then.
+    /// A regular expression that passwords must match. If set, the length and character rules do not apply.
     pub regex: Option<String>,
-    /// The fewest characters.
+    /// Minimum password length.
     #[wire("minLength")]
     pub min_length: Option<u32>,
-    /// The most characters.
+    /// Maximum password length.
     #[wire("maxLength")]
     pub max_length: Option<u32>,
-    /// The fewest upper-case letters.
+    /// Minimum number of uppercase letters.
     #[wire("minNumOfBlockLetters")]
     pub min_uppercase: Option<u32>,
-    /// The fewest lower-case letters.
+    /// Minimum number of lowercase letters.
     #[wire("minNumOfSmallLetters")]
     pub min_lowercase: Option<u32>,
-    /// The fewest digits.
+    /// Minimum number of digits.
     #[wire("minNumOfDigits")]
     pub min_digits: Option<u32>,
-    /// The fewest special characters.
+    /// Minimum number of special characters.
     #[wire("minNumOfSpecialCharacters")]
     pub min_special: Option<u32>,
 }
@@ -84,15 +85,15 @@ fn regex_or_numbers(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Re
 
 #[calls(noun = "tenant", part = "password_policy")]
 impl TenantSettings {
-    /// The password policy.
+    /// Gets the tenant's password policy.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/password/policy`.
+    /// Calls `GET /v1/tenants/{tenantUid}/password/policy`.
     #[get("/v1/tenants/{tenant_uid}/password/policy", tenant)]
     pub async fn password_policy(&self) -> Result<PasswordPolicy, Error>;
 
     /// Replaces the password policy.
     ///
-    /// Mirrors `POST /v1/tenants/{tenantUid}/password/policy`.
+    /// Calls `POST /v1/tenants/{tenantUid}/password/policy`.
     #[post("/v1/tenants/{tenant_uid}/password/policy", tenant, idempotent)]
     pub async fn set_password_policy(&self, options: &PasswordPolicyOptions) -> Result<(), Error>;
 }

@@ -1,82 +1,82 @@
-//! What Palette does to a cluster by itself: backups, compliance scans, patches of the operating system.
+//! Cluster policies for scheduled backups, compliance scans and OS patching.
 
 use jiff::Timestamp;
 use sdk_transport::definition::{open_enum, options};
 
 use crate::BackupLocation;
 
-/// Which cluster-wide resources a backup holds. Mirrors `v1IncludeClusterResourceMode`.
+/// Which cluster-scoped resources a backup includes. Mirrors `v1IncludeClusterResourceMode`.
 #[open_enum]
 pub enum ClusterResourceMode {
-    /// All.
+    /// Include all cluster-scoped resources.
     Always = "Always",
-    /// Those that the namespaces refer to.
+    /// Include only the cluster-scoped resources that the selected namespaces refer to.
     Auto = "Auto",
-    /// None.
+    /// Include no cluster-scoped resources.
     Never = "Never",
 }
 
-/// When and what to back up. Mirrors `v1ClusterBackupConfig`.
+/// The schedule, content and location of a cluster's backups. Mirrors `v1ClusterBackupConfig`.
 #[options]
 pub struct BackupPolicy {
-    /// The prefix of the backups' names.
+    /// The prefix for backup names.
     #[wire("backupPrefix")]
     pub prefix: Option<String>,
     /// The backup's name.
     #[wire("backupName")]
     pub name: Option<String>,
-    /// Where they are stored.
+    /// The UID of the backup location.
     #[of(BackupLocation)]
     #[wire("backupLocationUid")]
     pub location_uid: String,
-    /// The location's name.
+    /// The name of the backup location.
     #[wire("backupLocationName")]
     pub location_name: Option<String>,
-    /// The location's kind, e.g. `s3` or `minio`.
+    /// The type of the backup location, such as `s3` or `minio`.
     #[wire("locationType")]
     pub location_kind: Option<String>,
-    /// When, in cron's syntax.
+    /// The schedule, as a cron expression.
     #[wire("schedule/scheduledRunTime")]
     pub schedule: Option<String>,
-    /// How long they are kept, in hours.
+    /// The retention period of the backups, in hours.
     #[wire("durationInHours")]
     pub keep_hours: Option<i64>,
-    /// Whether disks are included.
+    /// Whether the backup includes persistent volumes.
     #[wire("includeAllDisks")]
     pub include_all_disks: Option<bool>,
-    /// Which cluster-wide resources are included.
+    /// Which cluster-scoped resources the backup includes.
     #[wire("includeClusterResourceMode")]
     pub cluster_resources: Option<ClusterResourceMode>,
-    /// The namespaces; all if there are none.
+    /// The namespaces to back up. Empty means all namespaces.
     pub namespaces: Vec<String>,
 }
 
-/// When to scan; each in cron's syntax. Mirrors `v1ClusterComplianceScheduleConfig`.
+/// The schedules of a cluster's compliance scans, as cron expressions. Mirrors `v1ClusterComplianceScheduleConfig`.
 #[options]
 pub struct ScanPolicy {
-    /// Configuration security (CIS).
+    /// The cron schedule for kube-bench, the CIS configuration security scan.
     #[wire("kubeBench/schedule/scheduledRunTime")]
     pub kube_bench: Option<String>,
-    /// Penetration tests.
+    /// The cron schedule for kube-hunter, the penetration test.
     #[wire("kubeHunter/schedule/scheduledRunTime")]
     pub kube_hunter: Option<String>,
-    /// Conformance; takes up to two hours.
+    /// The cron schedule for the Sonobuoy conformance test, which takes up to two hours.
     #[wire("sonobuoy/schedule/scheduledRunTime")]
     pub sonobuoy: Option<String>,
 }
 
-/// When the nodes' operating system is patched. Mirrors `v1OsPatchConfig`.
+/// The OS patching schedule for the nodes. Mirrors `v1OsPatchConfig`.
 #[options]
 pub struct OsPatchPolicy {
-    /// When a node first boots.
+    /// Whether to patch a node when it first boots.
     #[wire("patchOnBoot")]
     pub on_boot: bool,
-    /// Whether to boot again if a patch asks for it.
+    /// Whether to reboot a node if a patch requires it.
     #[wire("rebootIfRequired")]
     pub reboot_if_required: bool,
-    /// When, in cron's syntax.
+    /// The schedule, as a cron expression.
     pub schedule: Option<String>,
-    /// Once, after this time.
+    /// The time after which to run a one-time patch.
     #[wire("onDemandPatchAfter")]
     pub once_after: Option<Timestamp>,
 }

@@ -1,4 +1,4 @@
-//! Projects: the scopes within a tenant.
+//! Projects, which group the resources within a tenant.
 
 use std::collections::BTreeMap;
 
@@ -11,43 +11,43 @@ use sdk_transport::{
 use crate::reading::named;
 use crate::{Metadata, ProjectClusterSettings, Reference, RemediationOptions, Team, UserAccount};
 
-/// A project's name and uid. Mirrors `v1ProjectMetadata`.
+/// A project's name and UID. Mirrors `v1ProjectMetadata`.
 #[model(key = "metadata/uid")]
 pub struct Project {
-    /// Name and uid.
+    /// The project's name and UID.
     pub metadata: Reference,
 }
 
-/// A project. Mirrors `v1Project`.
+/// A project with its members, alerts and status. Mirrors `v1Project`.
 #[model(key = "metadata/uid", names(Project))]
 pub struct ProjectDetails {
-    /// Name and uid.
+    /// The project's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the project.
     pub spec: ProjectSpec,
-    /// How it is.
+    /// The current status of the project.
     pub status: ProjectStatus,
 }
 
-/// Who may use a project. Mirrors `v1ProjectSpec`.
+/// The members and alerts of a project. Mirrors `v1ProjectSpec`.
 #[model]
 pub struct ProjectSpec {
-    /// Who is notified when something is wrong.
+    /// The alerts that are configured for the project.
     pub alerts: Vec<Alert>,
-    /// The logo's address.
+    /// The URL of the project's logo.
     pub logo_url: String,
-    /// The teams with their roles.
+    /// The teams in the project and their roles.
     pub teams: Vec<TeamRoles>,
-    /// The users with their roles.
+    /// The users in the project and their roles.
     pub users: Vec<UserRolesInProject>,
 }
 
 /// The roles of a team in a project. Mirrors `v1TeamRoleMap`.
 #[model]
 pub struct TeamRoles {
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
-    /// The team's uid.
+    /// The UID of the team.
     #[wire("teamId")]
     pub team_uid: String,
 }
@@ -55,108 +55,108 @@ pub struct TeamRoles {
 /// The roles of a user in a project. Mirrors `v1UserRoleMap`.
 #[model]
 pub struct UserRolesInProject {
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
-    /// The user's uid.
+    /// The UID of the user.
     #[wire("userId")]
     pub user_uid: String,
 }
 
-/// Who is notified when something is wrong. Mirrors `v1Alert`.
+/// A project alert and its notification channels. Mirrors `v1Alert`.
 #[model]
 pub struct Alert {
-    /// Who is notified, and how.
+    /// The notification channels of the alert.
     pub channels: Vec<AlertChannel>,
-    /// What it is about, e.g. `ClusterHealth`.
+    /// The subject of the alert, such as `ClusterHealth`.
     pub component: String,
 }
 
-/// Who is notified of an alert, and how. Mirrors `v1Channel`.
+/// An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`.
 #[model]
 pub struct AlertChannel {
     /// Whether all users are notified.
     pub alert_all_users: bool,
-    /// Who made it.
+    /// The user who created the channel.
     pub created_by: String,
-    /// The request that tells of it.
+    /// The webhook request that delivers the alert.
     pub http: Option<AlertRequest>,
-    /// The addresses, e.g. of e-mail.
+    /// The recipients, such as email addresses.
     pub identifiers: Vec<String>,
-    /// Whether it is active.
+    /// Whether the channel is active.
     pub is_active: bool,
-    /// Whether the last one arrived.
+    /// The delivery status of the most recent alert.
     pub status: AlertStatus,
-    /// The way: `email`, `app` or `http`.
+    /// The delivery method: `email`, `app` or `http`.
     #[wire("type")]
     pub kind: String,
-    /// The uid.
+    /// The UID of the alert channel.
     pub uid: String,
 }
 
-/// The request that tells of an alert. Mirrors `v1Channel.http`.
+/// The webhook request that delivers an alert. Mirrors `v1Channel.http`.
 #[model]
 pub struct AlertRequest {
-    /// The body.
+    /// The body of the webhook request.
     pub body: String,
-    /// The headers.
+    /// The HTTP headers of the webhook request.
     pub headers: BTreeMap<String, String>,
     /// The HTTP method.
     pub method: String,
-    /// The address.
+    /// The webhook URL.
     pub url: String,
 }
 
-/// Whether an alert arrived. Mirrors `v1AlertNotificationStatus`.
+/// The delivery status of an alert. Mirrors `v1AlertNotificationStatus`.
 #[model]
 pub struct AlertStatus {
-    /// Whether it succeeded.
+    /// Whether the alert was delivered.
     pub is_succeeded: bool,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// When.
+    /// When delivery was attempted.
     pub time: Option<Timestamp>,
 }
 
-/// Whether a project can be used. Mirrors `v1ProjectStatus`.
+/// The status of a project. Mirrors `v1ProjectStatus`.
 #[model]
 pub struct ProjectStatus {
-    /// How far its deletion is.
+    /// The progress of the cleanup when the project is being deleted.
     pub clean_up_status: Option<ProjectCleanUp>,
-    /// Whether it is disabled.
+    /// Whether the project is disabled.
     pub is_disabled: bool,
 }
 
-/// How far the deletion of a project is. Mirrors `v1ProjectCleanUpStatus`.
+/// The progress of the cleanup when a project is being deleted. Mirrors `v1ProjectCleanUpStatus`.
 #[model]
 pub struct ProjectCleanUp {
-    /// What has been deleted.
+    /// The resources that have been deleted so far.
     pub cleaned_resources: Vec<String>,
-    /// A sentence.
+    /// A human-readable message with details.
     #[wire("msg")]
     pub message: String,
-    /// Where it is; a free word.
+    /// The state of the cleanup, as a free-form string from Palette.
     pub state: String,
 }
 
-/// A project as it is to be. Mirrors `v1ProjectEntity`.
+/// The desired configuration of a project. Mirrors `v1ProjectEntity`.
 #[options]
 pub struct ProjectOptions {
-    /// Annotations, among them `description`.
+    /// The annotations of the project. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the project. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the project.
     #[wire("metadata/name")]
     pub name: String,
-    /// The logo's uid.
+    /// The UID of the logo.
     #[wire("spec/logoUid")]
     pub logo_uid: Option<String>,
-    /// The teams with their roles.
+    /// The teams in the project and their roles.
     #[wire("spec/teams")]
     pub teams: Vec<TeamRolesOptions>,
-    /// The users with their roles.
+    /// The users in the project and their roles.
     #[wire("spec/users")]
     pub users: Vec<UserRolesOptions>,
 }
@@ -164,9 +164,9 @@ pub struct ProjectOptions {
 /// The roles of a team in a project. Mirrors `v1TeamRoleMap`.
 #[options]
 pub struct TeamRolesOptions {
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
-    /// The team's uid.
+    /// The UID of the team.
     #[of(Team)]
     #[wire("teamId")]
     pub team_uid: String,
@@ -175,41 +175,42 @@ pub struct TeamRolesOptions {
 /// The roles of a user in a project. Mirrors `v1UserRoleMap`.
 #[options]
 pub struct UserRolesOptions {
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
-    /// The user's uid.
+    /// The UID of the user.
     #[of(UserAccount)]
     #[wire("userId")]
     pub user_uid: String,
 }
 
-/// How to delete a project. Mirrors `v1ProjectCleanup`.
+/// Options for deleting a project. Mirrors `v1ProjectCleanup`.
 #[options]
 pub struct DeleteProjectOptions {
-    /// After how many minutes a cluster that is being deleted is given up.
+    /// The number of minutes after which Palette stops waiting for a cluster that is being deleted.
     #[wire("deletingClusterDurationThresholdInMin")]
     pub deleting_minutes: Option<i32>,
-    /// After how many minutes a cluster that is being provisioned is given up.
+    /// The number of minutes after which Palette stops waiting for a cluster that is being provisioned.
     #[wire("provisioningClusterDurationThresholdInMin")]
     pub provisioning_minutes: Option<i32>,
-    /// Whether all that is in it is deleted first. By default a project that is in use stays.
+    /// Whether to delete all resources in the project first. By default, a project that contains resources is not
+    /// deleted.
     #[wire("?cleanupProjectResources")]
     pub clean_up: Option<bool>,
 }
 
-/// Projects.
+/// Manages projects.
 #[calls(projects, noun = "project")]
 impl Projects {
-    /// Those that the key may see.
+    /// Lists the projects that your API key can see.
     ///
-    /// Mirrors `GET /v1/dashboard/projects/metadata`.
+    /// Calls `GET /v1/dashboard/projects/metadata`.
     #[get("/v1/dashboard/projects/metadata", tenant)]
     pub async fn list(&self) -> Result<List<Project>, Error>;
 
-    /// The one with exactly this name.
+    /// Finds a project by exact name.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a project with this name.
     pub async fn find(&self, name: &str) -> Result<Project, Error> {
         let found = self.called(name).await?.complete()?;
         let mut found = found.into_iter();
@@ -220,21 +221,21 @@ impl Projects {
     #[get("/v1/dashboard/projects/metadata", tenant, called = "find")]
     async fn called(&self, name: &str) -> Result<List<Project>, Error>;
 
-    /// One project with those who may use it.
+    /// Gets a project, including its users and teams.
     ///
-    /// Mirrors `GET /v1/projects/{uid}`.
+    /// Calls `GET /v1/projects/{uid}`.
     #[get("/v1/projects/{uid}", tenant)]
     pub async fn get(&self, #[of(Project)] uid: &str) -> Result<ProjectDetails, Error>;
 
-    /// Creates a project and returns its uid.
+    /// Creates a project and returns its UID.
     ///
-    /// Mirrors `POST /v1/projects`.
+    /// Calls `POST /v1/projects`.
     #[post("/v1/projects", tenant, answer = "uid")]
     pub async fn create(&self, options: &ProjectOptions) -> Result<String, Error>;
 
     /// Replaces a project's name, labels, users and teams.
     ///
-    /// Mirrors `PUT /v1/projects/{uid}`.
+    /// Calls `PUT /v1/projects/{uid}`.
     #[put("/v1/projects/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -244,10 +245,11 @@ impl Projects {
 
     /// Deletes a project.
     ///
-    /// Mirrors `DELETE /v1/projects/{uid}`.
+    /// Calls `DELETE /v1/projects/{uid}`.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) while something is in it, unless that is to be deleted too.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if the project still contains resources and `clean_up` is not
+    /// set.
     #[delete("/v1/projects/{uid}", tenant, body = "")]
     pub async fn delete(
         &self,
@@ -255,18 +257,18 @@ impl Projects {
         options: &DeleteProjectOptions,
     ) -> Result<(), Error>;
 
-    /// What holds for all clusters of a project.
+    /// Gets the settings that apply to all clusters in a project.
     ///
-    /// Mirrors `GET /v1/projects/{uid}/preferences/clusterSettings`.
+    /// Calls `GET /v1/projects/{uid}/preferences/clusterSettings`.
     #[get("/v1/projects/{uid}/preferences/clusterSettings", tenant)]
     pub async fn cluster_settings(
         &self,
         #[of(Project)] uid: &str,
     ) -> Result<ProjectClusterSettings, Error>;
 
-    /// Says whether nodes that fail are replaced by themselves in a project.
+    /// Sets whether unhealthy nodes are replaced automatically in a project.
     ///
-    /// Mirrors `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+    /// Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
     #[put(
         "/v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting",
         tenant

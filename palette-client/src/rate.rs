@@ -1,4 +1,4 @@
-//! What clusters cost per hour, on clouds that have a price.
+//! Cluster cost estimates, for clouds that have pricing data.
 
 use std::collections::BTreeMap;
 
@@ -6,81 +6,81 @@ use sdk_transport::definition::{model, open_enum, options};
 
 use crate::{CloudCost, NodePoolOptions};
 
-/// How long a price is asked for.
+/// The period that a cost estimate covers.
 #[open_enum]
 pub enum RatePeriod {
-    /// An hour.
+    /// The cost per hour.
     Hour = "hourly",
-    /// A month.
+    /// The cost per month.
     Month = "monthly",
-    /// A year.
+    /// The cost per year.
     Year = "yearly",
 }
 
-/// A cluster whose price is asked for. Mirrors `v1SpectroMaasClusterRateEntity`.
+/// The cluster configuration to estimate the cost of. Mirrors `v1SpectroMaasClusterRateEntity`.
 #[options]
 pub struct ClusterRateOptions {
-    /// The DNS domain in MAAS.
+    /// The MAAS DNS domain.
     #[wire("cloudConfig/domain")]
     pub domain: String,
-    /// Whether the nodes are made hosts of LXD machines.
+    /// Whether to set up the nodes as hosts for LXD virtual machines.
     #[wire("cloudConfig/enableLxdVm")]
     pub enable_lxd_vm: Option<bool>,
-    /// NTP servers in place of the image's.
+    /// NTP servers that override those in the OS image.
     #[wire("cloudConfig/ntpServers")]
     pub ntp_servers: Vec<String>,
-    /// SSH keys of the user `spectro`.
+    /// The SSH public keys to install for the `spectro` user on each node.
     #[wire("cloudConfig/sshKeys")]
     pub ssh_keys: Vec<String>,
-    /// Whether nodes have fixed addresses.
+    /// Whether nodes get static IP addresses.
     #[wire("cloudConfig/staticIp")]
     pub static_ip: Option<bool>,
-    /// YAML that overrides settings of Cluster API. Newer servers only.
+    /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("cloudConfig/overrideClusterAPIConfig")]
     pub cluster_api_configuration: Option<String>,
-    /// The node pools.
+    /// The node pools of the cluster.
     #[wire("machinepoolconfig")]
     pub node_pools: Vec<NodePoolOptions>,
-    /// For how long. By default for an hour.
+    /// The period to estimate the cost for. Default: one hour.
     #[wire("?periodType")]
     pub period: Option<RatePeriod>,
 }
 
-/// What a cluster costs. Mirrors `v1SpectroClusterRate`.
+/// The estimated cost of a cluster. Mirrors `v1SpectroClusterRate`.
 #[model]
 pub struct ClusterRate {
-    /// What each node pool costs.
+    /// The estimated cost of each node pool.
     #[wire("machinePools")]
     pub node_pools: Vec<NodePoolRate>,
-    /// The name.
+    /// The name of the cluster.
     pub name: String,
-    /// What the whole costs.
+    /// The estimated cost of the whole cluster.
     pub rate: CloudCost,
-    /// The prices that were used.
+    /// The machine and disk prices that the estimate is based on.
     #[wire("resourceMetadata")]
     pub resources: Option<CloudResources>,
 }
 
-/// What a node pool costs. Mirrors `v1MachinePoolRate`.
+/// The estimated cost of a node pool. Mirrors `v1MachinePoolRate`.
 #[model]
 pub struct NodePoolRate {
-    /// The name.
+    /// The name of the node pool.
     pub name: String,
     /// The number of nodes.
     #[wire("nodesCount")]
     pub nodes: u32,
-    /// What one node costs.
+    /// The estimated cost of one node.
     pub rate: Option<CloudRate>,
 }
 
-/// What a machine costs. Mirrors `v1CloudRate`.
+/// The estimated cost of one machine. Mirrors `v1CloudRate`.
 #[model]
 pub struct CloudRate {
-    /// The machine.
+    /// The compute cost of the machine.
     pub compute: Option<ComputeRate>,
-    /// Its disks.
+    /// The cost of each of the machine's disks.
     pub storage: Vec<StorageRate>,
-    /// All together, per hour.
+    /// The total cost, per hour.
     pub total: f64,
 }
 
@@ -89,7 +89,7 @@ pub struct CloudRate {
 pub struct ComputeRate {
     /// The price per hour.
     pub rate: f64,
-    /// The kind.
+    /// The machine type.
     #[wire("type")]
     pub kind: String,
 }
@@ -97,16 +97,16 @@ pub struct ComputeRate {
 /// The price of a disk type. Mirrors `v1StorageRate`.
 #[model]
 pub struct StorageRate {
-    /// Operations per second.
+    /// The I/O operations per second (IOPS) of the disk.
     pub iops: f64,
     /// The price per hour.
     pub rate: f64,
     /// The size, in GB.
     #[wire("sizeGB")]
     pub size_gb: f64,
-    /// The throughput.
+    /// The throughput of the disk.
     pub throughput: f64,
-    /// The kind.
+    /// The disk type.
     #[wire("type")]
     pub kind: String,
 }
@@ -123,23 +123,23 @@ pub struct CloudResources {
 /// A machine type of a cloud. Mirrors `v1InstanceType`.
 #[model]
 pub struct CloudInstanceType {
-    /// The category.
+    /// The category of the machine type.
     pub category: String,
     /// The price by operating system.
     pub cost: Option<InstanceCost>,
-    /// CPU cores.
+    /// The number of CPU cores.
     pub cpu: f64,
-    /// GPUs.
+    /// The number of GPUs.
     pub gpu: f64,
     /// Memory, in GiB.
     pub memory: f64,
-    /// The zones that lack it.
+    /// The zones in which the machine type is not available.
     pub non_supported_zones: Vec<String>,
     /// The price per hour.
     pub price: f64,
-    /// The architectures.
+    /// The CPU architectures that the machine type supports.
     pub supported_architectures: Vec<String>,
-    /// The kind.
+    /// The name of the machine type.
     #[wire("type")]
     pub kind: String,
 }
@@ -157,7 +157,7 @@ pub struct InstanceCost {
 pub struct InstancePrice {
     /// The price on demand, per hour.
     pub on_demand: f64,
-    /// The operating system.
+    /// The operating system that the price applies to.
     pub os: String,
     /// The price on the spot market, per hour.
     pub spot: f64,
@@ -166,13 +166,13 @@ pub struct InstancePrice {
 /// A disk type of a cloud. Mirrors `v1StorageType`.
 #[model]
 pub struct StorageType {
-    /// The cost.
+    /// The cost of storage capacity.
     pub cost: Option<StorageCost>,
-    /// The cost of operations.
+    /// The cost of I/O operations.
     pub iops_cost: Option<StorageCost>,
-    /// The kind of resource.
+    /// The kind of storage.
     pub kind: String,
-    /// The name.
+    /// The name of the disk type.
     pub name: String,
     /// The cost of throughput.
     pub throughput_cost: Option<StorageCost>,
@@ -181,18 +181,18 @@ pub struct StorageType {
 /// The price of a disk type. Mirrors `v1StorageCost`.
 #[model]
 pub struct StorageCost {
-    /// What is free.
+    /// The amount of usage that is free of charge.
     pub discounted_usage: String,
-    /// The price by the amount.
+    /// The price tiers, by amount used.
     #[wire("price")]
     pub prices: Vec<StoragePrice>,
 }
 
-/// The price of a disk type up to an amount. Mirrors `v1StoragePrice`.
+/// One price tier of a disk type. Mirrors `v1StoragePrice`.
 #[model]
 pub struct StoragePrice {
-    /// The amount up to which it holds.
+    /// The upper usage limit of this price tier.
     pub limit: String,
-    /// The price.
+    /// The price in this tier.
     pub price: String,
 }

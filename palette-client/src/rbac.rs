@@ -1,4 +1,4 @@
-//! Role bindings on a cluster.
+//! Kubernetes role bindings that Palette manages on a cluster.
 
 use sdk_transport::{
     Error, List,
@@ -10,86 +10,86 @@ use crate::{
     feature::whole_list,
 };
 
-/// Role bindings on a cluster. Mirrors `v1ClusterRbac`.
+/// A set of Kubernetes role bindings that Palette manages on a cluster. Mirrors `v1ClusterRbac`.
 #[model(key = "metadata/uid")]
 pub struct Rbac {
-    /// Name and uid.
+    /// The metadata of the role binding set, including its name and UID.
     pub metadata: Metadata,
-    /// Who may do what.
+    /// The role bindings in the set.
     pub spec: RbacSpec,
-    /// Whether it could be done.
+    /// Any errors from applying the role bindings.
     pub status: ResourceStatus,
 }
 
-/// Who may do what on a cluster. Mirrors `v1ClusterRbacSpec`.
+/// The contents of a set of role bindings. Mirrors `v1ClusterRbacSpec`.
 #[model]
 pub struct RbacSpec {
-    /// The bindings.
+    /// The role bindings in the set.
     pub bindings: Vec<RoleBinding>,
-    /// Whether it is Palette's own.
+    /// Whether Palette created these role bindings for its own use.
     pub is_system: bool,
-    /// What it belongs to.
+    /// The resource that the set of role bindings belongs to.
     pub related_object: Option<Reference>,
 }
 
-/// Who gets which role. Mirrors `v1ClusterRbacBinding`.
+/// A Kubernetes role binding, which grants a role to subjects. Mirrors `v1ClusterRbacBinding`.
 #[model]
 pub struct RoleBinding {
-    /// The namespace.
+    /// The namespace that a `RoleBinding` applies to.
     pub namespace: String,
-    /// The role.
+    /// The role that is granted.
     pub role: Option<RoleReference>,
-    /// Who gets it.
+    /// The users, groups and service accounts that are granted the role.
     pub subjects: Vec<Subject>,
-    /// How far it reaches.
+    /// The kind of binding: `RoleBinding` or `ClusterRoleBinding`.
     #[wire("type")]
     pub kind: Option<BindingType>,
 }
 
-/// A role of Kubernetes. Mirrors `v1ClusterRoleRef`.
+/// A reference to a Kubernetes `Role` or `ClusterRole`. Mirrors `v1ClusterRoleRef`.
 #[model]
 pub struct RoleReference {
-    /// The kind of resource.
+    /// The kind of role: `Role` or `ClusterRole`.
     pub kind: Option<RoleKind>,
-    /// The name.
+    /// The name of the role.
     pub name: String,
 }
 
-/// Who gets a role. Mirrors `v1ClusterRbacSubjects`.
+/// A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`.
 #[model]
 pub struct Subject {
-    /// The name.
+    /// The name of the subject.
     pub name: String,
-    /// The namespace.
+    /// The namespace of the service account.
     pub namespace: String,
-    /// The kind.
+    /// The kind of subject: user, group or service account.
     #[wire("type")]
     pub kind: Option<SubjectType>,
 }
 
-/// Whether role bindings or limits of namespaces could be set up. Mirrors `v1ClusterRbacStatus`.
+/// The result of applying role bindings or namespace quotas to a cluster. Mirrors `v1ClusterRbacStatus`.
 #[model]
 pub struct ResourceStatus {
-    /// What went wrong.
+    /// The errors that occurred.
     pub errors: Vec<ResourceError>,
 }
 
-/// Why something could not be set up. Mirrors `v1ClusterResourceError`.
+/// An error from applying a role binding or namespace quota. Mirrors `v1ClusterResourceError`.
 #[model]
 pub struct ResourceError {
-    /// A sentence.
+    /// A human-readable message with details.
     #[wire("msg")]
     pub message: String,
-    /// The name.
+    /// The name of the resource that failed.
     pub name: String,
-    /// The kind of resource.
+    /// The type of the resource that failed.
     pub resource_type: String,
 }
 
 /// All role bindings of a cluster. Mirrors `v1ClusterRbacResourcesUpdateEntity`.
 #[options(finish = rbacs)]
 pub struct RbacsOptions {
-    /// The role bindings; none removes all.
+    /// The complete list of role bindings. An empty list removes all role bindings.
     pub rbacs: Vec<RbacOptions>,
 }
 
@@ -97,27 +97,27 @@ whole_list!(rbacs);
 
 #[calls(noun = "rbac")]
 impl ClusterHandle {
-    /// The cluster's role bindings.
+    /// Lists the cluster's role bindings.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs`.
+    /// Calls `GET /v1/spectroclusters/{uid}/config/rbacs`.
     #[get("/v1/spectroclusters/{uid}/config/rbacs", called = "list")]
     pub async fn rbacs(&self) -> Result<List<Rbac>, Error>;
 
-    /// Makes these the cluster's only role bindings.
+    /// Replaces all role bindings that Palette manages on the cluster.
     ///
-    /// Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs`.
+    /// Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
     #[put("/v1/spectroclusters/{uid}/config/rbacs", called = "replace")]
     pub async fn replace_rbacs(&self, options: &RbacsOptions) -> Result<(), Error>;
 
-    /// One of the cluster's role bindings.
+    /// Gets one set of role bindings on the cluster.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+    /// Calls `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
     #[get("/v1/spectroclusters/{uid}/config/rbacs/{rbac}", called = "get")]
     pub async fn rbac(&self, #[of(Rbac)] rbac: &str) -> Result<Rbac, Error>;
 
-    /// Changes one of the cluster's role bindings.
+    /// Updates one set of role bindings on the cluster.
     ///
-    /// Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+    /// Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
     #[put("/v1/spectroclusters/{uid}/config/rbacs/{rbac}", called = "update")]
     pub async fn update_rbac(
         &self,

@@ -1,4 +1,4 @@
-//! Registries of packs, charts and images: what holds for all of them.
+//! Types and calls that are common to pack, Helm and OCI registries.
 
 use crate::reading::named;
 use jiff::Timestamp;
@@ -7,7 +7,7 @@ use sdk_transport::{
     definition::{calls, model, open_enum, options},
 };
 
-/// A registry at a glance. Mirrors `v1RegistryMetadata`.
+/// A summary of a registry of any type. Mirrors `v1RegistryMetadata`.
 #[model(
     key = "uid",
     names(
@@ -18,32 +18,32 @@ use sdk_transport::{
     )
 )]
 pub struct Registry {
-    /// Whether it is the default.
+    /// Whether this is the default registry.
     pub is_default: bool,
-    /// Whether a log-in is needed.
+    /// Whether the registry requires authentication.
     pub is_private: bool,
-    /// What it holds: `pack`, `helm` or `oci`.
+    /// The registry type: `pack`, `helm` or `oci`.
     pub kind: String,
-    /// The name.
+    /// The name of the registry.
     pub name: String,
-    /// Whom it belongs to.
+    /// The scope that owns the registry, such as `project`, `tenant` or `system`.
     pub scope: String,
-    /// The uid.
+    /// The UID of the registry.
     pub uid: String,
 }
 
-/// How far the packs of a registry have been read. Mirrors `v1RegistrySyncStatus`.
+/// The synchronization status of a registry. Mirrors `v1RegistrySyncStatus`.
 #[model]
 pub struct RegistrySync {
-    /// Whether its packs are read in advance.
+    /// Whether Palette synchronizes (indexes) the registry's packs.
     pub is_sync_supported: bool,
-    /// When it was last tried.
+    /// When synchronization was last attempted.
     pub last_run_time: Option<Timestamp>,
-    /// When it last succeeded.
+    /// When synchronization last succeeded.
     pub last_synced_time: Option<Timestamp>,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// Where it is; a free word.
+    /// The state of the synchronization, as a free-form string from Palette.
     #[wire("status")]
     pub state: String,
 }
@@ -66,90 +66,90 @@ impl RegistrySync {
     }
 }
 
-/// How to log in to a registry. Mirrors `v1RegistryAuth`.
+/// The authentication settings for a registry. Mirrors `v1RegistryAuth`.
 #[model]
 pub struct RegistryAuth {
-    /// The password.
+    /// The password for basic authentication.
     pub password: Option<Secret>,
-    /// How the connection is secured.
+    /// The TLS settings for the connection.
     pub tls: Option<RegistryTls>,
-    /// The token.
+    /// The token for token authentication.
     pub token: Option<Secret>,
-    /// The way.
+    /// The authentication method.
     #[wire("type")]
     pub kind: Option<RegistryAuthType>,
-    /// The user's name.
+    /// The username for basic authentication.
     pub username: String,
 }
 
-/// A way to log in to a registry. Mirrors `v1RegistryAuth.type`.
+/// The authentication method for a registry. Mirrors `v1RegistryAuth.type`.
 #[open_enum]
 pub enum RegistryAuthType {
-    /// None is needed.
+    /// No authentication.
     None = "noAuth",
-    /// Name and password.
+    /// Basic authentication with a username and password.
     Basic = "basic",
-    /// A token.
+    /// Token authentication.
     Token = "token",
 }
 
-/// How the connection to a registry is secured. Mirrors `v1TlsConfiguration`.
+/// The TLS settings for connecting to a registry. Mirrors `v1TlsConfiguration`.
 #[model]
 pub struct RegistryTls {
-    /// The certificate authority, in PEM.
+    /// The PEM-encoded CA certificate.
     pub ca: String,
-    /// The client's certificate, in PEM.
+    /// The PEM-encoded client certificate.
     pub certificate: String,
-    /// Whether it is on.
+    /// Whether the custom TLS settings are enabled.
     pub enabled: bool,
-    /// Whether the server's certificate is not checked.
+    /// Whether to skip verification of the server's TLS certificate.
     pub insecure_skip_verify: bool,
-    /// The key.
+    /// The private key of the client certificate.
     pub key: String,
 }
 
-/// How to log in to a registry. Mirrors `v1RegistryAuth`.
+/// The authentication settings for a registry. Mirrors `v1RegistryAuth`.
 #[options]
 pub struct RegistryAuthOptions {
-    /// The password.
+    /// The password for basic authentication.
     pub password: Option<Secret>,
-    /// The certificate authority, in PEM.
+    /// The PEM-encoded CA certificate.
     #[wire("tls/ca")]
     pub ca: Option<String>,
-    /// The client's certificate, in PEM.
+    /// The PEM-encoded client certificate.
     #[wire("tls/certificate")]
     pub certificate: Option<String>,
-    /// Whether the connection is secured with what follows.
+    /// Whether the custom TLS settings are enabled.
     #[wire("tls/enabled")]
     pub tls: Option<bool>,
-    /// Whether the server's certificate is not checked.
+    /// Whether to skip verification of the server's TLS certificate.
     #[wire("tls/insecureSkipVerify")]
     pub insecure_skip_verify: Option<bool>,
-    /// The client's key, in PEM.
+    /// The PEM-encoded client private key.
     #[wire("tls/key")]
     pub key: Option<Secret>,
-    /// The token.
+    /// The token for token authentication.
     pub token: Option<Secret>,
-    /// The way. By default none.
+    /// The authentication method. Default: no authentication.
     #[wire("type")]
     pub kind: Option<RegistryAuthType>,
-    /// The user's name.
+    /// The username for basic authentication.
     pub username: Option<String>,
 }
 
-/// The registries of all kinds.
+/// Lists and finds registries of all types.
 #[calls(registries, noun = "registry")]
 impl Registries {
-    /// All of them at a glance.
+    /// Lists summaries of all registries.
     ///
-    /// Mirrors `GET /v1/registries/metadata`.
+    /// Calls `GET /v1/registries/metadata`.
     #[get("/v1/registries/metadata?scope=all")]
     pub async fn list(&self) -> Result<List<Registry>, Error>;
 
-    /// The one with exactly this name.
+    /// Finds a registry by exact name.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a registry with this name.
     pub async fn find(&self, name: &str) -> Result<Registry, Error> {
         let all = self.list().await?.complete()?;
         let found = all.into_iter().find(|registry| registry.name == name);

@@ -1,4 +1,4 @@
-//! Repaves: changes that replace nodes, and wait for approval.
+//! Repaves: changes that replace a cluster's nodes and require approval.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -8,109 +8,113 @@ use sdk_transport::{
 
 use crate::{Metadata, Pack, cluster::ClusterHandle, cluster_profile::ProfileOptions};
 
-/// Where a repave is. Mirrors `v1ClusterRepaveState`.
+/// The approval state of a repave. Mirrors `v1ClusterRepaveState`.
 #[open_enum]
 pub enum RepaveState {
-    /// It waits for approval.
+    /// The repave is waiting for approval.
     Pending = "Pending",
-    /// It was approved.
+    /// The repave was approved.
     Approved = "Approved",
-    /// The change was undone.
+    /// The change that required the repave was reverted.
     Reverted = "Reverted",
 }
 
-/// A repave. Mirrors `v1SpectroClusterRepave`.
+/// A repave: a rolling replacement of a cluster's nodes that is caused by a configuration change. Mirrors
+/// `v1SpectroClusterRepave`.
 #[model]
 pub struct Repave {
-    /// Name and uid.
+    /// The repave's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// Why it is needed.
+    /// The cause of the repave.
     pub spec: RepaveSpec,
-    /// Where it is.
+    /// The current status of the repave.
     pub status: RepaveStatus,
 }
 
-/// Why a repave is needed. Mirrors `v1SpectroClusterRepaveSpec`.
+/// The cause of a repave. Mirrors `v1SpectroClusterRepaveSpec`.
 #[model]
 pub struct RepaveSpec {
-    /// The reasons.
+    /// The reasons why the repave is required.
     pub reasons: Vec<RepaveReason>,
-    /// Who caused it.
+    /// The source of the change that requires the repave.
     pub source: String,
-    /// The cluster.
+    /// The UID of the cluster.
     pub spectro_cluster_uid: String,
 }
 
-/// Where a repave is. Mirrors `v1SpectroClusterRepaveStatus`.
+/// The status of a repave. Mirrors `v1SpectroClusterRepaveStatus`.
 #[model]
 pub struct RepaveStatus {
-    /// Where it is.
+    /// The approval state of the repave.
     pub state: Option<RepaveState>,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// When that last changed.
+    /// When the state of the repave last changed.
     pub repave_transition_time: Option<Timestamp>,
 }
 
 /// One reason for a repave. Mirrors `v1SpectroClusterRepaveReason`.
 #[model]
 pub struct RepaveReason {
-    /// One word.
+    /// A short machine-readable code for the reason.
     pub code: String,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// The pack that differs.
+    /// The pack change that requires the repave.
     pub pack: Option<PackDifference>,
 }
 
-/// How a pack differs. Mirrors `v1SpectroClusterPackDiff`.
+/// The difference between the current and target configuration of a pack. Mirrors `v1SpectroClusterPackDiff`.
 #[model]
 pub struct PackDifference {
-    /// The pack as it is.
+    /// The current pack.
     pub current: Option<Pack>,
-    /// The pack as it is to be.
+    /// The pack after the change.
     pub target: Option<Pack>,
-    /// The keys that differ.
+    /// The configuration keys whose values differ.
     pub diff_config_keys: Vec<String>,
 }
 
-/// Whether a change would need a repave. Mirrors `v1SpectroClusterRepaveValidationResponse`.
+/// The result of checking whether a change requires a repave. Mirrors `v1SpectroClusterRepaveValidationResponse`.
 #[model]
 pub struct RepaveValidation {
-    /// Whether nodes would be replaced.
+    /// Whether the change would replace nodes.
     pub is_repave_required: bool,
-    /// Why.
+    /// The reasons why a repave is required.
     pub reasons: Vec<RepaveReason>,
 }
 
-/// Profiles as they would be. Mirrors `v1SpectroClusterPacksEntity`.
+/// A proposed set of profiles to check for a repave. Mirrors `v1SpectroClusterPacksEntity`.
 #[options]
 pub struct RepaveCheck {
-    /// The profiles with the cluster's own values.
+    /// The proposed profiles, with their cluster-specific values.
     pub profiles: Vec<ProfileOptions>,
 }
 
 #[calls(noun = "repave")]
 impl ClusterHandle {
-    /// The repave that is under way or waits for approval. Mirrors `GET /v1/spectroclusters/{uid}/repave/status`.
+    /// Gets the repave that is in progress or waiting for approval.
+    ///
+    /// Calls `GET /v1/spectroclusters/{uid}/repave/status`.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) and as any call.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if the cluster or the repave does not exist.
     #[get("/v1/spectroclusters/{uid}/repave/status", called = "get")]
     pub async fn repave(&self) -> Result<Repave, Error>;
 
-    /// Approves the repave that waits. Mirrors `PATCH /v1/spectroclusters/{uid}/repave/approve`.
+    /// Approves the pending repave.
+    ///
+    /// Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) or [`BadRequest`](crate::ErrorKind::BadRequest) if none waits, and
-    /// as any call.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) or [`BadRequest`](crate::ErrorKind::BadRequest) if no repave
+    /// is waiting for approval.
     #[patch("/v1/spectroclusters/{uid}/repave/approve", called = "approve")]
     pub async fn approve_repave(&self) -> Result<(), Error>;
 
-    /// Whether these profiles would replace nodes. Mirrors `POST /v1/spectroclusters/{uid}/validate/repave`.
+    /// Checks whether applying these profiles would repave the cluster's nodes.
     ///
-    /// # Errors
-    /// As any call.
+    /// Calls `POST /v1/spectroclusters/{uid}/validate/repave`.
     #[post(
         "/v1/spectroclusters/{uid}/validate/repave",
         reading,

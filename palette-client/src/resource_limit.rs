@@ -1,4 +1,4 @@
-//! Resource limits: how many resources of each kind the tenant may have.
+//! Tenant resource limits: the maximum number of resources of each kind.
 
 use sdk_transport::{
     Error,
@@ -7,86 +7,86 @@ use sdk_transport::{
 
 use crate::TenantSettings;
 
-/// A kind of resource with a limit. Mirrors `v1ResourceLimitType`.
+/// A kind of resource that a tenant limit applies to. Mirrors `v1ResourceLimitType`.
 #[open_enum]
 pub enum LimitedResource {
-    /// Users.
+    /// The limit on the number of users.
     #[default]
     User = "user",
-    /// Projects.
+    /// The limit on the number of projects.
     Project = "project",
-    /// API keys.
+    /// The limit on the number of API keys.
     ApiKey = "apiKey",
-    /// Teams.
+    /// The limit on the number of teams.
     Team = "team",
-    /// Roles.
+    /// The limit on the number of roles.
     Role = "role",
-    /// Cloud accounts.
+    /// The limit on the number of cloud accounts.
     CloudAccount = "cloudaccount",
-    /// Cluster profiles.
+    /// The limit on the number of cluster profiles.
     ClusterProfile = "clusterprofile",
-    /// Workspaces.
+    /// The limit on the number of workspaces.
     Workspace = "workspace",
-    /// Registries.
+    /// The limit on the number of registries.
     Registry = "registry",
-    /// Private cloud gateways.
+    /// The limit on the number of private cloud gateways.
     Gateway = "privategateway",
-    /// Backup locations.
+    /// The limit on the number of backup locations.
     BackupLocation = "location",
-    /// Certificates.
+    /// The limit on the number of certificates.
     Certificate = "certificate",
-    /// Macros.
+    /// The limit on the number of macros.
     Macro = "macro",
-    /// SSH keys.
+    /// The limit on the number of SSH keys.
     SshKey = "sshkey",
-    /// Alerts.
+    /// The limit on the number of alerts.
     Alert = "alert",
-    /// Clusters.
+    /// The limit on the number of clusters.
     Cluster = "spectrocluster",
-    /// Edge hosts.
+    /// The limit on the number of edge hosts.
     EdgeHost = "edgehost",
-    /// Application profiles.
+    /// The limit on the number of application profiles.
     AppProfile = "appprofile",
-    /// Application deployments.
+    /// The limit on the number of application deployments.
     AppDeployment = "appdeployment",
-    /// Registration tokens of edge hosts.
+    /// The limit on the number of registration tokens of edge hosts.
     EdgeToken = "edgetoken",
-    /// Cluster groups.
+    /// The limit on the number of cluster groups.
     ClusterGroup = "clustergroup",
-    /// Tag filters.
+    /// The limit on the number of tag filters.
     TagFilter = "filter",
-    /// Administrators of the installation.
+    /// The limit on the number of administrators of the installation.
     SystemAdmin = "systemadmin",
-    /// Maintenance policies.
+    /// The limit on the number of maintenance policies.
     MaintenancePolicy = "spcpolicy",
-    /// Cluster templates.
+    /// The limit on the number of cluster templates.
     ClusterTemplate = "clustertemplate",
 }
 
-/// How many resources of a kind there may be. Mirrors `v1TenantResourceLimit`.
+/// The tenant's limit for one kind of resource. Mirrors `v1TenantResourceLimit`.
 #[model]
 pub struct ResourceLimit {
-    /// The kind.
+    /// The kind of resource that the limit applies to.
     pub kind: Option<LimitedResource>,
-    /// What people see.
+    /// The display name of the resource kind.
     pub label: String,
-    /// The most that there may be.
+    /// Maximum number of resources of this kind.
     pub limit: f64,
     /// The highest limit that can be set.
     pub max_limit: f64,
 }
 
-/// How many resources of a kind there may be. Mirrors `v1TenantResourceLimitEntity`.
+/// The desired limit for one kind of resource. Mirrors `v1TenantResourceLimitEntity`.
 #[options(new = false)]
 pub struct ResourceLimitOptions {
-    /// The kind.
+    /// The kind of resource that the limit applies to.
     pub kind: LimitedResource,
-    /// The most that there may be.
+    /// Maximum number of resources of this kind.
     pub limit: u32,
 }
 
 impl ResourceLimitOptions {
-    /// At most so many resources of this kind.
+    /// Creates a limit for one kind of resource.
     pub fn new(kind: LimitedResource, limit: u32) -> Self {
         Self::default().kind(kind).limit(limit)
     }
@@ -94,9 +94,9 @@ impl ResourceLimitOptions {
 
 #[calls(noun = "tenant", part = "resource_limit")]
 impl TenantSettings {
-    /// The limits of all kinds of resources.
+    /// Lists the tenant's limits for all kinds of resources.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/resourceLimits`.
+    /// Calls `GET /v1/tenants/{tenantUid}/resourceLimits`.
     #[get(
         "/v1/tenants/{tenant_uid}/resourceLimits",
         tenant,
@@ -104,9 +104,9 @@ impl TenantSettings {
     )]
     pub async fn resource_limits(&self) -> Result<Vec<ResourceLimit>, Error>;
 
-    /// Changes limits; those of other kinds stay.
+    /// Updates the given resource limits. Other limits are kept.
     ///
-    /// Mirrors `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
+    /// Calls `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
     #[patch("/v1/tenants/{tenant_uid}/resourceLimits", tenant, idempotent)]
     pub async fn update_resource_limits(
         &self,

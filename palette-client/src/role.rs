@@ -1,4 +1,4 @@
-//! Roles: what users and teams may do.
+//! Palette roles and permissions.
 
 use std::collections::BTreeMap;
 
@@ -9,75 +9,75 @@ use sdk_transport::{
 
 use crate::{Metadata, Project, Reference, Scope, feature::whole_list};
 
-/// Permissions that belong together. Mirrors `v1Permission`.
+/// A group of related Palette permissions. Mirrors `v1Permission`.
 #[model(key = "name")]
 pub struct Permission {
-    /// The name.
+    /// The name of the permission group.
     pub name: String,
-    /// The permissions, e.g. `cluster.create`.
+    /// The permissions, such as `cluster.create`.
     pub permissions: Vec<String>,
-    /// Whom it belongs to.
+    /// The scope that the permission group applies to.
     pub scope: Option<Scope>,
 }
 
-/// Who made a role. Mirrors `v1RoleSpec.type`.
+/// Whether a role is built in or user-defined. Mirrors `v1RoleSpec.type`.
 #[open_enum]
 pub enum RoleOrigin {
-    /// Palette itself.
+    /// A role that is built into Palette.
     System = "system",
-    /// A user.
+    /// A custom role that a user created.
     User = "user",
 }
 
-/// A role. Mirrors `v1Role`.
+/// A Palette role: a named set of permissions. Mirrors `v1Role`.
 #[model(key = "metadata/uid")]
 pub struct Role {
-    /// Name and uid.
+    /// The role's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the role.
     pub spec: RoleSpec,
-    /// How it is.
+    /// The current status of the role.
     pub status: RoleStatus,
 }
 
-/// What a role allows. Mirrors `v1RoleSpec`.
+/// The permissions and scope of a role. Mirrors `v1RoleSpec`.
 #[model]
 pub struct RoleSpec {
-    /// The permissions, e.g. `cluster.create`.
+    /// The permissions, such as `cluster.create`.
     pub permissions: Vec<String>,
-    /// Whom it belongs to.
+    /// The scope that the role applies to.
     pub scope: Option<Scope>,
-    /// Who made it.
+    /// Whether the role is built in or user-defined.
     #[wire("type")]
     pub origin: Option<RoleOrigin>,
 }
 
-/// Whether a role can be used. Mirrors `v1RoleStatus`.
+/// The status of a role. Mirrors `v1RoleStatus`.
 #[model]
 pub struct RoleStatus {
-    /// Whether it is on.
+    /// Whether the role is enabled.
     pub is_enabled: bool,
 }
 
-/// A role as it is to be. Mirrors `v1Role`.
+/// The desired configuration of a role. Mirrors `v1Role`.
 #[options]
 pub struct RoleOptions {
-    /// Annotations.
+    /// The annotations of the role.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the role. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the role.
     #[wire("metadata/name")]
     pub name: String,
-    /// The permissions, e.g. `cluster.create`.
+    /// The permissions, such as `cluster.create`.
     #[wire("spec/permissions")]
     pub permissions: Vec<String>,
-    /// Where it holds.
+    /// The scope that the role applies to.
     #[wire("spec/scope")]
     pub scope: Option<Scope>,
-    /// Who made it. By default a user.
+    /// Whether the role is built in or user-defined. Default: user-defined.
     #[wire("spec/type")]
     pub origin: Option<RoleOrigin>,
 }
@@ -85,112 +85,114 @@ pub struct RoleOptions {
 /// The roles of a user or a team in one project. Mirrors `v1UidRoleSummary`.
 #[model]
 pub struct ProjectRoles {
-    /// The roles that come from teams.
+    /// The roles that are inherited from teams.
     pub inherited_roles: Vec<Reference>,
     /// The project's name.
     pub name: String,
-    /// The roles.
+    /// The assigned roles.
     pub roles: Vec<Reference>,
-    /// The project's uid.
+    /// The UID of the project.
     pub uid: String,
 }
 
 /// The roles of a user or a team in all projects. Mirrors `v1ProjectRolesPatch`.
 #[options(finish = projects)]
 pub struct ProjectRolesOptions {
-    /// The projects with the roles; none removes all.
+    /// The complete list of projects and roles. An empty list removes all project roles.
     pub projects: Vec<RolesInProject>,
 }
 
 /// The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`.
 #[options]
 pub struct RolesInProject {
-    /// The project's uid.
+    /// The UID of the project.
     #[of(Project)]
     #[wire("projectUid")]
     pub project_uid: String,
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
 }
 
 whole_list!(projects);
 
-/// Roles that hold for resources with certain tags. Mirrors `v1ResourceRolesEntity`.
+/// An assignment of resource roles, which apply only to resources that match tag filters. Mirrors
+/// `v1ResourceRolesEntity`.
 #[model(key = "uid")]
 pub struct ResourceRoles {
-    /// The tag filters that it holds for.
+    /// The tag filters that select the resources.
     pub filter_refs: Vec<Reference>,
-    /// The projects that it holds for.
+    /// The projects that the roles apply to.
     pub project_uids: Vec<Reference>,
-    /// The roles.
+    /// The assigned roles.
     pub roles: Vec<Reference>,
-    /// The uid.
+    /// The UID of the role assignment.
     pub uid: String,
 }
 
-/// Roles that hold for resources with certain tags. Mirrors `v1ResourceRolesUpdateEntity`.
+/// An assignment of resource roles, which apply only to resources that match tag filters. Mirrors
+/// `v1ResourceRolesUpdateEntity`.
 #[options]
 pub struct ResourceRolesOptions {
-    /// The tag filters' uids.
+    /// The UIDs of the tag filters that select the resources.
     #[wire("filterRefs")]
     pub filter_uids: Vec<String>,
-    /// The projects' uids.
+    /// The UIDs of the projects that the roles apply to.
     #[wire("projectUids")]
     pub project_uids: Vec<String>,
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
 }
 
-/// Which roles to list, and in which order.
+/// Filter and sort options for listing roles.
 #[options(filter)]
 pub struct RoleFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
-/// Roles.
+/// Manages roles.
 #[calls(roles, noun = "role")]
 impl Roles {
-    /// All of them, page by page.
+    /// Lists the roles, one page at a time.
     ///
-    /// Mirrors `GET /v1/roles`.
+    /// Calls `GET /v1/roles`.
     #[get("/v1/roles", tenant)]
     pub fn list(&self, filter: &RoleFilter) -> Pager<Role>;
 
-    /// One role.
+    /// Gets a role.
     ///
-    /// Mirrors `GET /v1/roles/{uid}`.
+    /// Calls `GET /v1/roles/{uid}`.
     #[get("/v1/roles/{uid}", tenant)]
     pub async fn get(&self, #[of(Role)] uid: &str) -> Result<Role, Error>;
 
-    /// Creates a role and returns its uid.
+    /// Creates a role and returns its UID.
     ///
-    /// Mirrors `POST /v1/roles`.
+    /// Calls `POST /v1/roles`.
     #[post("/v1/roles", tenant, answer = "uid")]
     pub async fn create(&self, options: &RoleOptions) -> Result<String, Error>;
 
     /// Replaces a role.
     ///
-    /// Mirrors `PUT /v1/roles/{uid}`.
+    /// Calls `PUT /v1/roles/{uid}`.
     #[put("/v1/roles/{uid}", tenant)]
     pub async fn update(&self, #[of(Role)] uid: &str, options: &RoleOptions) -> Result<(), Error>;
 
     /// Deletes a role.
     ///
-    /// Mirrors `DELETE /v1/roles/{uid}`.
+    /// Calls `DELETE /v1/roles/{uid}`.
     #[delete("/v1/roles/{uid}", tenant)]
     pub async fn delete(&self, #[of(Role)] uid: &str) -> Result<(), Error>;
 
-    /// The permissions that roles can be made of.
+    /// Lists the permissions that can be included in a role.
     ///
-    /// Mirrors `GET /v1/permissions`.
+    /// Calls `GET /v1/permissions`.
     #[get("/v1/permissions", tenant)]
     pub async fn permissions(&self, scope: Option<Scope>) -> Result<Vec<Permission>, Error>;
 }

@@ -1,4 +1,4 @@
-//! Scans of a cluster: by a schedule or on demand, and their reports.
+//! Scheduled and on-demand compliance scans of a cluster.
 
 use std::collections::BTreeMap;
 
@@ -15,101 +15,101 @@ use crate::{
     feature::{is_none, optional},
 };
 
-/// Which scans run by themselves. Mirrors `v1ClusterComplianceScan`.
+/// The scheduled compliance scans of a cluster. Mirrors `v1ClusterComplianceScan`.
 #[model]
 pub struct ScanSchedule {
-    /// Name and uid.
+    /// The scan schedule's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// The kinds of scans.
+    /// The schedule for each type of scan.
     pub spec: ScanScheduleSpec,
 }
 
-/// The kinds of scans that run by themselves. Mirrors `v1ClusterComplianceScanSpec`.
+/// The schedule for each type of compliance scan on a cluster. Mirrors `v1ClusterComplianceScanSpec`.
 #[model]
 pub struct ScanScheduleSpec {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// Each kind: `kube-bench`, `kube-hunter`, `sonobuoy`.
+    /// The scheduled scans, keyed by type: `kube-bench`, `kube-hunter` or `sonobuoy`.
     #[wire("driverSpec")]
     pub scans: BTreeMap<String, ScheduledScan>,
 }
 
-/// A kind of scan that runs by itself. Mirrors `v1ComplianceScanDriverSpec`.
+/// One scheduled type of compliance scan. Mirrors `v1ComplianceScanDriverSpec`.
 #[model]
 pub struct ScheduledScan {
-    /// The configuration.
+    /// The schedule of the scan.
     pub config: Option<ScanConfig>,
-    /// Whether it is the cluster's own configuration.
+    /// Whether the schedule is configured on the cluster itself.
     pub is_cluster_config: bool,
 }
 
-/// When a scan runs by itself. Mirrors `v1ComplianceScanConfig`.
+/// The schedule of a compliance scan. Mirrors `v1ComplianceScanConfig`.
 #[model]
 pub struct ScanConfig {
-    /// When, in cron's syntax.
+    /// The schedule, as a cron expression.
     pub schedule: Option<Schedule>,
 }
 
-/// The format of a software bill of materials. Mirrors `v1ClusterComplianceScanSyftDriverConfig.format`.
+/// The format of a software bill of materials (SBOM). Mirrors `v1ClusterComplianceScanSyftDriverConfig.format`.
 #[open_enum]
 pub enum BillFormat {
-    /// CycloneDX.
+    /// The CycloneDX JSON format.
     CycloneDx = "cyclonedx-json",
-    /// GitHub's.
+    /// The GitHub JSON format.
     GitHub = "github-json",
-    /// SPDX.
+    /// The SPDX JSON format.
     Spdx = "spdx-json",
-    /// Syft's own.
+    /// Syft's native JSON format.
     Syft = "syft-json",
 }
 
-/// What a software bill of materials is made of. Mirrors `v1ClusterComplianceScanSyftDriverConfig.scope`.
+/// The part of a cluster that an SBOM scan covers. Mirrors `v1ClusterComplianceScanSyftDriverConfig.scope`.
 #[open_enum]
 pub enum ScanScope {
-    /// Of the whole cluster.
+    /// Scan the whole cluster.
     Cluster = "cluster",
-    /// Of one namespace.
+    /// Scan one namespace.
     Namespace = "namespace",
-    /// Of the pods with these labels.
+    /// Scan the pods that match a label selector.
     LabelSelector = "label-selector",
-    /// Of one pod.
+    /// Scan one pod.
     Pod = "pod",
 }
 
-/// Which scans to run now. Mirrors `v1ClusterComplianceOnDemandConfig`.
+/// The compliance scans to run on demand. Mirrors `v1ClusterComplianceOnDemandConfig`.
 #[options(finish = scans)]
 pub struct ScanOptions {
-    /// Configuration security (CIS).
+    /// Whether to run kube-bench, the CIS configuration security scan.
     #[wire("kubeBench/runScan")]
     pub kube_bench: bool,
-    /// Penetration tests.
+    /// Whether to run kube-hunter, the penetration test.
     #[wire("kubeHunter/runScan")]
     pub kube_hunter: bool,
-    /// Conformance; takes up to two hours.
+    /// Whether to run the Sonobuoy conformance test, which takes up to two hours.
     #[wire("sonobuoy/runScan")]
     pub sonobuoy: bool,
-    /// The format of the bill.
+    /// The format of the software bill of materials (SBOM).
     #[wire("syft/config/format")]
     pub format: Option<BillFormat>,
-    /// The labels of the pods that the bill is made of, for the scope `label-selector`.
+    /// The label selector for the pods in the SBOM scan. Used with the `label-selector` scope.
     #[wire("syft/config/labelSelector")]
     pub label_selector: Option<String>,
-    /// The name of the store that keeps the bill.
+    /// The name of the backup location that stores the SBOM.
     #[wire("syft/config/location/name")]
     pub location_name: Option<String>,
-    /// The uid of the store that keeps the bill.
+    /// The UID of the backup location that stores the SBOM.
     #[wire("syft/config/location/uid")]
     pub location_uid: Option<String>,
-    /// The namespace that the bill is made of.
+    /// The namespace that the SBOM scan covers.
     #[wire("syft/config/namespace")]
     pub namespace: Option<String>,
-    /// The pod that the bill is made of, for the scope `pod`.
+    /// The pod that the SBOM scan covers. Used with the `pod` scope.
     #[wire("syft/config/podName")]
     pub pod: Option<String>,
-    /// What the bill is made of. By default the whole cluster.
+    /// The part of the cluster that the SBOM scan covers. Default: the whole cluster.
     #[wire("syft/config/scope")]
     pub scope: Option<ScanScope>,
-    /// Software bill of materials.
+    /// Whether to run Syft to generate a software bill of materials (SBOM).
     #[wire("syft/runScan")]
     pub syft: bool,
 }
@@ -130,10 +130,7 @@ fn scans(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), P
 
 #[calls(noun = "scan")]
 impl ClusterHandle {
-    /// Which scans run by themselves; nothing if none does.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Gets the cluster's scheduled compliance scans. Returns `None` if no scan is scheduled.
     pub async fn scan_schedule(&self) -> Result<Option<ScanSchedule>, Error> {
         optional(self.scan_config().await)
     }
@@ -144,10 +141,7 @@ impl ClusterHandle {
     )]
     async fn scan_config(&self) -> Result<ScanSchedule, Error>;
 
-    /// Says which scans run by themselves, and when.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Sets the schedules of the cluster's compliance scans.
     pub async fn set_scan_policy(&self, policy: &ScanPolicy) -> Result<(), Error> {
         match self.update_scan_policy(policy).await {
             Err(error) if is_none(&error) => self.create_scan_policy(policy).await.map(drop),
@@ -168,9 +162,9 @@ impl ClusterHandle {
     )]
     async fn update_scan_policy(&self, policy: &ScanPolicy) -> Result<(), Error>;
 
-    /// Runs scans now and returns the request's uid for [`ClusterHandle::wait_scan`].
+    /// Starts on-demand compliance scans. Returns the request UID to pass to [`ClusterHandle::wait_scan`].
     ///
-    /// Mirrors `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
+    /// Calls `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
     #[post(
         "/v1/spectroclusters/{uid}/features/complianceScan/onDemand",
         called = "run",
@@ -178,20 +172,21 @@ impl ClusterHandle {
     )]
     pub async fn scan(&self, options: &ScanOptions) -> Result<String, Error>;
 
-    /// The reports of all scans, without their findings.
+    /// Lists the cluster's scan reports, without their findings.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
+    /// Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
     #[get(
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/drivers",
         called = "reports"
     )]
     pub async fn scan_reports(&self) -> Result<ScanReports, Error>;
 
-    /// Waits until the scans of a request are done, and returns their reports.
+    /// Waits until the requested scans have finished and returns their reports.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason, [`Timeout`](crate::ErrorKind::Timeout),
-    /// [`Cancelled`](crate::ErrorKind::Cancelled), and as any call.
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
+    /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
+    /// is cancelled.
     pub async fn wait_scan(
         &self,
         request_uid: &str,
@@ -202,9 +197,9 @@ impl ClusterHandle {
         self.client.waiter(options, subject).wait(poll).await
     }
 
-    /// A report on configuration security with its findings.
+    /// Gets a kube-bench (CIS configuration security) report, including its findings.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
+    /// Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
     #[get(
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/{report}/drivers/kubeBench",
         called = "kube_bench"
@@ -214,9 +209,9 @@ impl ClusterHandle {
         #[of(KubeBenchReport)] report: &str,
     ) -> Result<KubeBenchReport, Error>;
 
-    /// A report on penetration tests with its findings.
+    /// Gets a kube-hunter (penetration test) report, including its findings.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
+    /// Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
     #[get(
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/{report}/drivers/kubeHunter",
         called = "kube_hunter"
@@ -226,9 +221,9 @@ impl ClusterHandle {
         #[of(KubeHunterReport)] report: &str,
     ) -> Result<KubeHunterReport, Error>;
 
-    /// A report on conformance with its findings.
+    /// Gets a Sonobuoy (conformance) report, including its findings.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
+    /// Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
     #[get(
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/{report}/drivers/sonobuoy",
         called = "sonobuoy"
@@ -238,18 +233,18 @@ impl ClusterHandle {
         #[of(SonobuoyReport)] report: &str,
     ) -> Result<SonobuoyReport, Error>;
 
-    /// A report on software with its vulnerabilities.
+    /// Gets a Syft (SBOM) report, including its vulnerabilities.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
+    /// Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
     #[get(
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/{report}/drivers/syft",
         called = "syft"
     )]
     pub async fn syft_report(&self, #[of(SyftReport)] report: &str) -> Result<SyftReport, Error>;
 
-    /// The software bill of materials of one image.
+    /// Downloads the software bill of materials (SBOM) of one container image.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
+    /// Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
     #[get(
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/{report}/drivers/syft/sbom",
         called = "bill"
@@ -260,9 +255,9 @@ impl ClusterHandle {
         image: &str,
     ) -> Result<Bytes, Error>;
 
-    /// Deletes a report.
+    /// Deletes a scan report.
     ///
-    /// Mirrors `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
+    /// Calls `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
     #[delete(
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/{report}",
         called = "delete"

@@ -1,4 +1,4 @@
-//! Reports of scans.
+//! Compliance scan reports.
 
 use std::collections::BTreeMap;
 
@@ -7,25 +7,25 @@ use sdk_transport::{Observation, definition::model};
 
 use crate::{Actor, Metadata, Reference, feature::observe};
 
-/// Reports of scans by their kind. Mirrors `v1ClusterComplianceScanLogs`.
+/// The compliance scan reports of a cluster, grouped by scan type. Mirrors `v1ClusterComplianceScanLogs`.
 #[model]
 pub struct ScanReports {
-    /// Configuration security.
+    /// The kube-bench (CIS configuration security) reports.
     #[wire("kubeBenchLogs")]
     pub kube_bench: Vec<KubeBenchReport>,
-    /// Penetration tests.
+    /// The kube-hunter (penetration test) reports.
     #[wire("kubeHunterLogs")]
     pub kube_hunter: Vec<KubeHunterReport>,
-    /// Conformance.
+    /// The Sonobuoy (conformance) reports.
     #[wire("sonobuoyLogs")]
     pub sonobuoy: Vec<SonobuoyReport>,
-    /// Software bills of materials.
+    /// The Syft (software bill of materials) reports.
     #[wire("syftLogs")]
     pub syft: Vec<SyftReport>,
 }
 
 impl ScanReports {
-    /// Those that one request asked for.
+    /// Keeps only the reports that belong to the scan request with this UID.
     #[must_use]
     pub fn of_request(mut self, uid: &str) -> Self {
         self.kube_bench
@@ -76,360 +76,360 @@ impl ScanReports {
     }
 }
 
-/// Which cluster a report is about. Mirrors `v1ClusterComplianceScanLogSpec`.
+/// The cluster and scan type of a report. Mirrors `v1ClusterComplianceScanLogSpec`.
 #[model]
 pub struct ScanReportSpec {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// The kind of scan.
+    /// The type of scan, such as `kube-bench`.
     pub driver_type: String,
 }
 
-/// When a scan ran. Mirrors `v1ClusterScanTime`.
+/// The start and end time of a scan. Mirrors `v1ClusterScanTime`.
 #[model]
 pub struct ScanTime {
-    /// When it ended.
+    /// When the scan finished.
     pub end_time: Option<Timestamp>,
-    /// When it began.
+    /// When the scan started.
     pub start_time: Option<Timestamp>,
 }
 
-/// A report on configuration security (CIS). Mirrors `v1ClusterScanLogKubeBench`.
+/// A kube-bench report on CIS configuration security. Mirrors `v1ClusterScanLogKubeBench`.
 #[model(key = "metadata/uid")]
 pub struct KubeBenchReport {
-    /// Name and uid.
+    /// The report's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// Which cluster it is about.
+    /// The cluster and scan type of the report.
     pub spec: ScanReportSpec,
-    /// What was found.
+    /// The state and findings of the scan.
     pub status: KubeBenchStatus,
 }
 
-/// What was found on configuration security. Mirrors `v1ClusterKubeBenchLogStatus`.
+/// The state and findings of a kube-bench scan. Mirrors `v1ClusterKubeBenchLogStatus`.
 #[model]
 pub struct KubeBenchStatus {
-    /// Who asked for it.
+    /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// What was found on each node.
+    /// The kube-bench results for each node.
     #[wire("reports")]
     pub nodes: BTreeMap<String, KubeBenchNode>,
-    /// The uid of the request.
+    /// The UID of the scan request.
     pub request_uid: String,
-    /// When it ran.
+    /// The start and end time of the scan.
     pub scan_time: Option<ScanTime>,
-    /// Where it is; a free word.
+    /// The state of the scan, as a free-form string from Palette.
     pub state: String,
 }
 
-/// What was found on one node. Mirrors `v1KubeBenchReport`.
+/// The kube-bench results for one node. Mirrors `v1KubeBenchReport`.
 #[model]
 pub struct KubeBenchNode {
-    /// How many failed.
+    /// The number of checks that failed.
     #[wire("fail")]
     pub failed: u32,
-    /// How many only inform.
+    /// The number of informational checks.
     pub info: u32,
-    /// What was tested.
+    /// The result of each check.
     #[wire("logs")]
     pub findings: Vec<KubeBenchFinding>,
-    /// The name.
+    /// The name of the node.
     pub name: String,
-    /// How many passed.
+    /// The number of checks that passed.
     #[wire("pass")]
     pub passed: u32,
-    /// When.
+    /// When the results were recorded.
     pub time: Option<Timestamp>,
-    /// The kind.
+    /// The type of the kube-bench report.
     #[wire("type")]
     pub kind: String,
-    /// How many warn.
+    /// The number of checks that produced a warning.
     #[wire("warn")]
     pub warned: u32,
 }
 
-/// A test of configuration security. Mirrors `v1KubeBenchLog`.
+/// The result of one kube-bench check. Mirrors `v1KubeBenchLog`.
 #[model]
 pub struct KubeBenchFinding {
-    /// What it is, for people.
+    /// A description of the finding.
     pub description: String,
-    /// What is expected.
+    /// The result that the check expects.
     pub expected: String,
-    /// What to do.
+    /// Instructions for fixing a failed check.
     pub remediation: String,
-    /// How it ended: `PASS`, `FAIL`, `WARN` or `INFO`.
+    /// The result of the check: `PASS`, `FAIL`, `WARN` or `INFO`.
     pub state: String,
-    /// The test's number.
+    /// The ID of the test.
     pub test_id: String,
-    /// What was found.
+    /// The actual value that the check found.
     pub value: String,
 }
 
-/// A report on penetration tests. Mirrors `v1ClusterScanLogKubeHunter`.
+/// A kube-hunter penetration test report. Mirrors `v1ClusterScanLogKubeHunter`.
 #[model(key = "metadata/uid")]
 pub struct KubeHunterReport {
-    /// Name and uid.
+    /// The report's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// Which cluster it is about.
+    /// The cluster and scan type of the report.
     pub spec: ScanReportSpec,
-    /// What was found.
+    /// The state and findings of the scan.
     pub status: KubeHunterStatus,
 }
 
-/// What was found by penetration tests. Mirrors `v1ClusterKubeHunterLogStatus`.
+/// The state and findings of a kube-hunter scan. Mirrors `v1ClusterKubeHunterLogStatus`.
 #[model]
 pub struct KubeHunterStatus {
-    /// Who asked for it.
+    /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// What was found, by where it was looked for.
+    /// The kube-hunter results for each scanned location.
     #[wire("reports")]
     pub nodes: BTreeMap<String, KubeHunterNode>,
-    /// The uid of the request.
+    /// The UID of the scan request.
     pub request_uid: String,
-    /// When it ran.
+    /// The start and end time of the scan.
     pub scan_time: Option<ScanTime>,
-    /// Where it is; a free word.
+    /// The state of the scan, as a free-form string from Palette.
     pub state: String,
 }
 
-/// What was found in one place. Mirrors `v1KubeHunterReport`.
+/// The kube-hunter results for one scanned location. Mirrors `v1KubeHunterReport`.
 #[model]
 pub struct KubeHunterNode {
-    /// The vulnerabilities.
+    /// The vulnerabilities that were found.
     #[wire("logs")]
     pub findings: Vec<KubeHunterFinding>,
-    /// When.
+    /// When the results were recorded.
     pub time: Option<Timestamp>,
-    /// How many, by how grave they are.
+    /// The number of vulnerabilities, by severity.
     #[wire("vulnerabilites")]
     pub counts: Option<KubeHunterCounts>,
 }
 
-/// A vulnerability. Mirrors `v1KubeHunterLog`.
+/// A vulnerability that kube-hunter found. Mirrors `v1KubeHunterLog`.
 #[model]
 pub struct KubeHunterFinding {
-    /// What it is, for people.
+    /// A description of the finding.
     pub description: String,
-    /// What shows it.
+    /// The evidence for the vulnerability.
     pub evidence: String,
-    /// Where to read more.
+    /// A link to more information about the vulnerability.
     pub reference: String,
-    /// How grave it is; a free word.
+    /// The severity, as a free-form string.
     pub severity: String,
-    /// The test's number.
+    /// The ID of the test.
     pub test_id: String,
-    /// The vulnerability.
+    /// The name of the vulnerability.
     pub vulnerability: String,
 }
 
-/// How many vulnerabilities there are, by how grave they are. Mirrors `v1KubeHunterVulnerabilities`.
+/// The number of vulnerabilities, by severity. Mirrors `v1KubeHunterVulnerabilities`.
 #[model]
 pub struct KubeHunterCounts {
-    /// Grave ones.
+    /// The number of high-severity vulnerabilities.
     pub high: u32,
-    /// Small ones.
+    /// The number of low-severity vulnerabilities.
     pub low: u32,
-    /// Medium ones.
+    /// The number of medium-severity vulnerabilities.
     pub medium: u32,
 }
 
-/// A report on conformance. Mirrors `v1ClusterScanLogSonobuoy`.
+/// A Sonobuoy report on Kubernetes conformance. Mirrors `v1ClusterScanLogSonobuoy`.
 #[model(key = "metadata/uid")]
 pub struct SonobuoyReport {
-    /// Name and uid.
+    /// The report's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// Which cluster it is about.
+    /// The cluster and scan type of the report.
     pub spec: ScanReportSpec,
-    /// What was found.
+    /// The state and findings of the scan.
     pub status: SonobuoyStatus,
 }
 
-/// What was found on conformance. Mirrors `v1ClusterSonobuoyLogStatus`.
+/// The state and findings of a Sonobuoy scan. Mirrors `v1ClusterSonobuoyLogStatus`.
 #[model]
 pub struct SonobuoyStatus {
-    /// Who asked for it.
+    /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// What each plugin found.
+    /// The results of each Sonobuoy plugin.
     #[wire("reports")]
     pub plugins: BTreeMap<String, SonobuoyPlugin>,
-    /// The uid of the request.
+    /// The UID of the scan request.
     pub request_uid: String,
-    /// When it ran.
+    /// The start and end time of the scan.
     pub scan_time: Option<ScanTime>,
-    /// Where it is; a free word.
+    /// The state of the scan, as a free-form string from Palette.
     pub state: String,
 }
 
-/// What one plugin found. Mirrors `v1SonobuoyReport`.
+/// The results of one Sonobuoy plugin. Mirrors `v1SonobuoyReport`.
 #[model]
 pub struct SonobuoyPlugin {
-    /// How many failed.
+    /// The number of checks that failed.
     #[wire("fail")]
     pub failed: u32,
-    /// What was tested.
+    /// The result of each check.
     #[wire("logs")]
     pub findings: Vec<SonobuoyFinding>,
-    /// The node.
+    /// The node that the plugin ran on.
     pub node: String,
-    /// How many passed.
+    /// The number of checks that passed.
     #[wire("pass")]
     pub passed: u32,
-    /// The plugin.
+    /// The name of the plugin.
     pub plugin: String,
-    /// How it ended; a free word.
+    /// The result, as a free-form string.
     #[wire("status")]
     pub state: String,
-    /// How many tests there are.
+    /// The total number of tests.
     pub total: u32,
 }
 
-/// A test of conformance. Mirrors `v1SonobuoyLog`.
+/// The result of one conformance test. Mirrors `v1SonobuoyLog`.
 #[model]
 pub struct SonobuoyFinding {
-    /// What it is, for people.
+    /// A description of the finding.
     pub description: String,
-    /// A sentence.
+    /// A human-readable message with details.
     #[wire("msg")]
     pub message: String,
-    /// What it printed.
+    /// The output of the test.
     pub output: String,
-    /// The file.
+    /// The file path of the test.
     pub path: String,
-    /// How it ended; a free word.
+    /// The result, as a free-form string.
     pub state: String,
 }
 
-/// A report on software and its vulnerabilities. Mirrors `v1ClusterScanLogSyft`.
+/// A Syft report on software packages and their vulnerabilities. Mirrors `v1ClusterScanLogSyft`.
 #[model(key = "metadata/uid")]
 pub struct SyftReport {
-    /// Name and uid.
+    /// The report's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// Which cluster it is about.
+    /// The cluster and scan type of the report.
     pub spec: ScanReportSpec,
-    /// What was found.
+    /// The state and findings of the scan.
     pub status: SyftStatus,
 }
 
-/// What software was found. Mirrors `v1ClusterSyftLogStatus`.
+/// The state and findings of a Syft scan. Mirrors `v1ClusterSyftLogStatus`.
 #[model]
 pub struct SyftStatus {
-    /// Who asked for it.
+    /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// The store that keeps the bills.
+    /// The backup location that stores the SBOMs.
     pub location: Option<Reference>,
-    /// A sentence.
+    /// A human-readable message with details.
     pub message: String,
-    /// What was found in each image.
+    /// The results for each container image.
     #[wire("reports")]
     pub images: Vec<SyftImage>,
-    /// The uid of the request.
+    /// The UID of the scan request.
     pub request_uid: String,
-    /// What was scanned.
+    /// The scope and format of the scan.
     pub scan_context: Option<SyftContext>,
-    /// When it ran.
+    /// The start and end time of the scan.
     pub scan_time: Option<ScanTime>,
-    /// Where it is; a free word.
+    /// The state of the scan, as a free-form string from Palette.
     pub state: String,
 }
 
-/// What a software bill of materials was made of. Mirrors `v1SyftScanContext`.
+/// The scope and format of an SBOM scan. Mirrors `v1SyftScanContext`.
 #[model]
 pub struct SyftContext {
-    /// The format.
+    /// The format of the SBOM.
     pub format: String,
-    /// The label selector.
+    /// The label selector of the scanned pods.
     pub label_selector: String,
-    /// The namespace.
+    /// The namespace that was scanned.
     pub namespace: String,
-    /// The pod.
+    /// The name of the pod that was scanned.
     pub pod_name: String,
-    /// Of what: `cluster`, `namespace`, `label-selector` or `pod`.
+    /// The scope of the scan: `cluster`, `namespace`, `label-selector` or `pod`.
     pub scope: String,
 }
 
-/// The software of an image. Mirrors `v1SyftReport`.
+/// The packages and vulnerabilities in one container image. Mirrors `v1SyftReport`.
 #[model]
 pub struct SyftImage {
-    /// The software.
+    /// The software packages in the image.
     #[wire("dependencies")]
     pub packages: Vec<SyftPackage>,
-    /// The image.
+    /// The name of the container image.
     pub image: String,
-    /// Where it runs.
+    /// The containers that run the image.
     pub image_contexts: Vec<SyftImageContext>,
-    /// Whether there is a bill of materials to download.
+    /// Whether an SBOM is available for download.
     #[wire("isSBOMExist")]
     pub has_sbom: bool,
-    /// Where it is; a free word.
+    /// The state of the scan, as a free-form string from Palette.
     pub state: String,
-    /// When.
+    /// When the results were recorded.
     pub time: Option<Timestamp>,
-    /// The vulnerabilities.
+    /// The vulnerabilities that were found.
     pub vulnerabilities: Vec<SyftVulnerability>,
-    /// How many vulnerabilities there are, by how grave they are.
+    /// The number of vulnerabilities, by severity.
     #[wire("vulnerabilitySummary")]
     pub counts: Option<SyftCounts>,
 }
 
-/// Software in an image. Mirrors `v1SyftDependency`.
+/// A software package in a container image. Mirrors `v1SyftDependency`.
 #[model]
 pub struct SyftPackage {
-    /// The name.
+    /// The name of the package.
     pub name: String,
-    /// The kind.
+    /// The type of the package.
     #[wire("type")]
     pub kind: String,
-    /// The version.
+    /// The version of the package.
     pub version: String,
 }
 
-/// Where an image runs. Mirrors `v1SyftImageContext`.
+/// A container that runs a scanned image. Mirrors `v1SyftImageContext`.
 #[model]
 pub struct SyftImageContext {
-    /// The container.
+    /// The name of the container.
     pub container_name: String,
-    /// The namespace.
+    /// The namespace of the pod.
     pub namespace: String,
-    /// The pod.
+    /// The name of the pod.
     pub pod_name: String,
 }
 
-/// A vulnerability of software in an image. Mirrors `v1SyftVulnerability`.
+/// A vulnerability in a package of a container image. Mirrors `v1SyftVulnerability`.
 #[model]
 pub struct SyftVulnerability {
-    /// The version without it.
+    /// The package version that fixes the vulnerability.
     pub fixed_in: String,
-    /// The version that is installed.
+    /// The installed version of the package.
     pub installed: String,
-    /// The software.
+    /// The name of the affected package.
     pub name: String,
-    /// How grave it is; a free word.
+    /// The severity, as a free-form string.
     pub severity: String,
-    /// The kind.
+    /// The type of the affected package.
     #[wire("type")]
     pub kind: String,
-    /// The vulnerability's number, e.g. of CVE.
+    /// The vulnerability ID, such as a CVE ID.
     pub vulnerability: String,
 }
 
-/// How many vulnerabilities there are, by how grave they are. Mirrors `v1SyftVulnerabilitySummary`.
+/// The number of vulnerabilities, by severity. Mirrors `v1SyftVulnerabilitySummary`.
 #[model]
 pub struct SyftCounts {
-    /// The gravest.
+    /// The number of critical vulnerabilities.
     pub critical: u32,
-    /// Grave ones.
+    /// The number of high-severity vulnerabilities.
     pub high: u32,
-    /// Small ones.
+    /// The number of low-severity vulnerabilities.
     pub low: u32,
-    /// Medium ones.
+    /// The number of medium-severity vulnerabilities.
     pub medium: u32,
-    /// Negligible ones.
+    /// The number of negligible vulnerabilities.
     pub negligible: u32,
-    /// Those of unknown weight.
+    /// The number of vulnerabilities of unknown severity.
     pub unknown: u32,
 }

@@ -1,4 +1,4 @@
-//! Sessions: a log-in with a password in place of an API key.
+//! Password login, as an alternative to an API key.
 
 use std::sync::{PoisonError, RwLock};
 
@@ -17,13 +17,13 @@ use crate::{Client, client::KEY_HEADER};
 /// How long a session lasts if its token does not say so.
 const LIFETIME: SignedDuration = SignedDuration::from_mins(15);
 
-/// What a log-in answers. Mirrors `v1UserToken`.
+/// The session token that a login returns. Mirrors `v1UserToken`.
 #[model]
 pub struct SessionToken {
-    /// What later calls are sent with.
+    /// The token that authenticates later requests.
     #[wire("Authorization")]
     pub token: Option<Secret>,
-    /// Whether a second factor is needed.
+    /// Whether multi-factor authentication is required.
     pub is_mfa: bool,
 }
 
@@ -104,13 +104,13 @@ impl Credentials {
 
 #[calls(noun = "session")]
 impl Client {
-    /// Logs in with a password. From then on this client, and all that stem from the same one, use the session, which renews
-    /// itself before it ends.
+    /// Logs in with an email address and password. The client and its clones then use the session, which is renewed
+    /// automatically before it expires.
     ///
-    /// The organization is needed if the address is known to several.
+    /// Pass `organization` if the email address belongs to several organizations.
     ///
     /// # Errors
-    /// [`Unauthorized`](ErrorKind::Unauthorized) if the password is wrong or a second factor is asked for, and as any call.
+    /// [`Unauthorized`](ErrorKind::Unauthorized) if the password is wrong or multi-factor authentication is required.
     pub async fn log_in(
         &self,
         email: &str,

@@ -1,4 +1,4 @@
-//! Splunk sinks: collectors of Splunk that the tenant's audit log goes to.
+//! Splunk sinks, which export the tenant's audit log to Splunk.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -9,91 +9,91 @@ use serde_json::{Map, Value};
 
 use crate::Metadata;
 
-/// An audit log in Splunk. Mirrors `v1SplunkSink`.
+/// A sink that exports the audit log to Splunk. Mirrors `v1SplunkSink`.
 #[model(key = "metadata/uid")]
 pub struct SplunkSink {
-    /// Name and uid.
+    /// The Splunk sink's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// Where it is.
+    /// The Splunk HTTP Event Collector that receives the audit log.
     pub spec: SplunkSinkSpec,
-    /// How it is.
+    /// The current status of the Splunk sink.
     pub status: SplunkSinkStatus,
 }
 
-/// An HTTP Event Collector (HEC) of Splunk. Mirrors `v1SplunkSinkSpec`.
+/// The connection settings for a Splunk HTTP Event Collector (HEC). Mirrors `v1SplunkSinkSpec`.
 #[model]
 pub struct SplunkSinkSpec {
-    /// The collector's address.
+    /// The URL of the HTTP Event Collector.
     pub hec_url: String,
-    /// The index; the token's own if it is empty.
+    /// The Splunk index. Empty means the token's default index.
     pub index: String,
-    /// The source; the token's own if it is empty.
+    /// The Splunk source. Empty means the token's default source.
     pub source: String,
-    /// How the connection is secured.
+    /// The TLS settings for the connection.
     #[wire("tlsConfig")]
     pub tls: Option<SplunkTls>,
-    /// The collector's token.
+    /// The HTTP Event Collector token.
     pub token: Option<Secret>,
 }
 
-/// How the connection to Splunk is secured. Mirrors `v1TlsCA`.
+/// The TLS settings for connecting to Splunk. Mirrors `v1TlsCA`.
 #[model]
 pub struct SplunkTls {
-    /// The certificate authority, in base64.
+    /// The base64-encoded CA certificate.
     #[wire("caCertBase64")]
     pub ca: String,
-    /// Whether these settings hold.
+    /// Whether the custom TLS settings are enabled.
     #[wire("enabled")]
     pub is_enabled: bool,
-    /// Whether the certificate is not checked.
+    /// Whether to skip verification of the server's TLS certificate.
     pub insecure_skip_verify: bool,
 }
 
-/// How an audit log in Splunk is. Mirrors `v1SinkStatus`.
+/// The delivery status of a Splunk sink. Mirrors `v1SinkStatus`.
 #[model]
 pub struct SplunkSinkStatus {
-    /// The last delivery.
+    /// The status of the most recent delivery.
     pub sync: Option<SinkDelivery>,
 }
 
-/// Whether the audit log arrives. Mirrors `v1SinkSyncStatus`.
+/// The status of audit log delivery to a sink. Mirrors `v1SinkSyncStatus`.
 #[model]
 pub struct SinkDelivery {
-    /// When something was last sent.
+    /// When delivery was last attempted.
     pub last_run_time: Option<Timestamp>,
-    /// When something last arrived.
+    /// When delivery last succeeded.
     pub last_success_time: Option<Timestamp>,
-    /// Why nothing arrives.
+    /// The reason why delivery is failing.
     pub message: String,
-    /// Whether the last delivery arrived.
+    /// The result of the most recent delivery.
     pub status: Option<DeliveryStatus>,
 }
 
-/// Whether a delivery arrived. Mirrors `v1SinkSyncStatus.status`.
+/// The result of an audit log delivery. Mirrors `v1SinkSyncStatus.status`.
 #[open_enum]
 pub enum DeliveryStatus {
-    /// It did.
+    /// The delivery succeeded.
     Success = "Success",
-    /// It did not.
+    /// The delivery failed.
     Failed = "Failed",
 }
 
-/// An HTTP Event Collector (HEC) of Splunk. Mirrors `v1SplunkSinkSpec`.
+/// The connection settings for a Splunk HTTP Event Collector (HEC). Mirrors `v1SplunkSinkSpec`.
 #[options(finish = with_tls)]
 pub struct SplunkOptions {
-    /// The collector's address, e.g. `https://stack.splunkcloud.com:8088`.
+    /// The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`.
     #[wire("hecUrl")]
     pub hec_url: String,
-    /// The collector's token.
+    /// The HTTP Event Collector token.
     pub token: Secret,
-    /// The index. By default the token's own.
+    /// The Splunk index. Default: the token's default index.
     pub index: Option<String>,
-    /// The source. By default the token's own.
+    /// The Splunk source. Default: the token's default source.
     pub source: Option<String>,
-    /// The certificate authority, in base64.
+    /// The base64-encoded CA certificate.
     #[wire("tlsConfig/caCertBase64")]
     pub ca: Option<String>,
-    /// Whether the certificate is not checked.
+    /// Whether to skip verification of the server's TLS certificate.
     #[wire("tlsConfig/insecureSkipVerify")]
     pub insecure_skip_verify: Option<bool>,
 }
@@ -106,37 +106,38 @@ fn with_tls(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(),
     Ok(())
 }
 
-/// A sink as it is to be. Mirrors `v1SplunkSinkEntity`.
+/// The desired configuration of a Splunk sink. Mirrors `v1SplunkSinkEntity`.
 #[options]
 pub struct SplunkSinkOptions {
-    /// The name.
+    /// The name of the Splunk sink.
     pub name: String,
-    /// The collector.
+    /// The Splunk HTTP Event Collector that receives the audit log.
     #[wire("spec")]
     pub collector: SplunkOptions,
 }
 
-/// The tenant's audit log in Splunk, by the uid that [`Client::whoami`](crate::Client::whoami) tells.
+/// Manages the export of the tenant's audit log to Splunk. Get the tenant UID from
+/// [`Client::whoami`](crate::Client::whoami).
 #[calls(splunk_sinks(tenant_uid), noun = "splunk_sink")]
 impl SplunkSinks {
-    /// A sink.
+    /// Gets a Splunk sink.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+    /// Calls `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
     #[get("/v1/tenants/{tenant_uid}/datasinks/splunk/{uid}", tenant)]
     pub async fn get(&self, #[of(SplunkSink)] uid: &str) -> Result<SplunkSink, Error>;
 
-    /// Sends the audit log to Splunk and returns the sink's uid.
+    /// Creates a Splunk sink for the audit log and returns its UID.
     ///
-    /// Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
+    /// Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
     ///
     /// # Errors
-    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the tenant has one.
+    /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if the tenant already has a Splunk sink.
     #[post("/v1/tenants/{tenant_uid}/datasinks/splunk", tenant, answer = "uid")]
     pub async fn create(&self, options: &SplunkSinkOptions) -> Result<String, Error>;
 
-    /// Replaces a sink.
+    /// Replaces a Splunk sink.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
     #[put("/v1/tenants/{tenant_uid}/datasinks/splunk/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -144,15 +145,15 @@ impl SplunkSinks {
         options: &SplunkSinkOptions,
     ) -> Result<(), Error>;
 
-    /// Deletes a sink: the audit log goes to Splunk no more.
+    /// Deletes a Splunk sink, which stops the export of the audit log.
     ///
-    /// Mirrors `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+    /// Calls `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
     #[delete("/v1/tenants/{tenant_uid}/datasinks/splunk/{uid}", tenant)]
     pub async fn delete(&self, #[of(SplunkSink)] uid: &str) -> Result<(), Error>;
 
-    /// Checks whether Palette reaches a collector of Splunk.
+    /// Checks whether Palette can reach a Splunk HTTP Event Collector.
     ///
-    /// Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
+    /// Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
     #[post("/v1/tenants/{tenant_uid}/datasinks/splunk/validate", tenant, reading)]
     pub async fn validate(&self, options: &SplunkOptions) -> Result<(), Error>;
 }

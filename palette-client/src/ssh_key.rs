@@ -1,4 +1,4 @@
-//! SSH keys that the tenant or a project keeps for its clusters.
+//! SSH public keys that a tenant or project stores for its clusters.
 
 use sdk_transport::{
     Error, List,
@@ -10,9 +10,9 @@ use crate::Metadata;
 /// A public SSH key. Mirrors `v1UserAssetSsh`.
 #[model(key = "metadata/uid")]
 pub struct SshKey {
-    /// Name and uid.
+    /// The SSH key's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the SSH key.
     pub spec: SshKeySpec,
 }
 
@@ -23,52 +23,52 @@ pub struct SshKeySpec {
     pub public_key: String,
 }
 
-/// A public SSH key as it is to be. Mirrors `v1UserAssetSshEntity`.
+/// The desired configuration of a public SSH key. Mirrors `v1UserAssetSshEntity`.
 #[options]
 pub struct SshKeyOptions {
-    /// The name.
+    /// The name of the SSH key.
     #[wire("metadata/name")]
     pub name: String,
-    /// The key, like a line of `authorized_keys`.
+    /// The public key, in `authorized_keys` format.
     #[wire("spec/publicKey")]
     pub public_key: String,
 }
 
-/// Which keys to list, and in which order.
+/// Filter and sort options for listing SSH keys.
 #[options(filter)]
 pub struct SshKeyFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
 }
 
-/// SSH keys.
+/// Manages SSH keys.
 #[calls(ssh_keys, noun = "ssh_key")]
 impl SshKeys {
-    /// All of them.
+    /// Lists all SSH keys.
     ///
-    /// Mirrors `GET /v1/users/assets/sshkeys`.
+    /// Calls `GET /v1/users/assets/sshkeys`.
     #[get("/v1/users/assets/sshkeys")]
     pub async fn list(&self, filter: &SshKeyFilter) -> Result<List<SshKey>, Error>;
 
-    /// One key.
+    /// Gets an SSH key.
     ///
-    /// Mirrors `GET /v1/users/assets/sshkeys/{uid}`.
+    /// Calls `GET /v1/users/assets/sshkeys/{uid}`.
     #[get("/v1/users/assets/sshkeys/{uid}")]
     pub async fn get(&self, #[of(SshKey)] uid: &str) -> Result<SshKey, Error>;
 
-    /// Stores a key and returns its uid.
+    /// Stores an SSH public key and returns its UID.
     ///
-    /// Mirrors `POST /v1/users/assets/sshkeys`.
+    /// Calls `POST /v1/users/assets/sshkeys`.
     #[post("/v1/users/assets/sshkeys", answer = "uid")]
     pub async fn create(&self, options: &SshKeyOptions) -> Result<String, Error>;
 
-    /// Replaces a key. Clusters keep what they have.
+    /// Replaces an SSH key. Existing clusters keep the old key.
     ///
-    /// Mirrors `PUT /v1/users/assets/sshkeys/{uid}`.
+    /// Calls `PUT /v1/users/assets/sshkeys/{uid}`.
     #[put("/v1/users/assets/sshkeys/{uid}")]
     pub async fn update(
         &self,
@@ -76,9 +76,9 @@ impl SshKeys {
         options: &SshKeyOptions,
     ) -> Result<(), Error>;
 
-    /// Deletes a key. Clusters keep what they have.
+    /// Deletes an SSH key. Existing clusters keep the key.
     ///
-    /// Mirrors `DELETE /v1/users/assets/sshkeys/{uid}`.
+    /// Calls `DELETE /v1/users/assets/sshkeys/{uid}`.
     #[delete("/v1/users/assets/sshkeys/{uid}")]
     pub async fn delete(&self, #[of(SshKey)] uid: &str) -> Result<(), Error>;
 }

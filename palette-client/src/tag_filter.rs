@@ -1,4 +1,4 @@
-//! Tag filters: sets of resources that roles can hold for.
+//! Tag filters, which select the resources that resource roles apply to.
 
 use sdk_transport::{
     Error, Pager,
@@ -7,87 +7,87 @@ use sdk_transport::{
 
 use crate::Metadata;
 
-/// How a tag is compared. Mirrors `v1SearchFilterKeyValueOperator`.
+/// The operator that compares a tag with a list of values. Mirrors `v1SearchFilterKeyValueOperator`.
 #[open_enum]
 pub enum TagOperator {
-    /// It is one of the values.
+    /// The tag's value equals one of the listed values.
     Equals = "eq",
 }
 
-/// A tag filter in a list. Mirrors `v1FilterSummary`.
+/// A summary of a tag filter, as returned by list calls. Mirrors `v1FilterSummary`.
 #[model(key = "metadata/uid")]
 pub struct TagFilterSummary {
-    /// Name and uid.
+    /// The tag filter's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the tag filter.
     pub spec: TagFilterSummarySpec,
 }
 
-/// What a listed filter is. Mirrors `v1FilterSummarySpec`.
+/// The filter type in a tag filter summary. Mirrors `v1FilterSummarySpec`.
 #[model]
 pub struct TagFilterSummarySpec {
-    /// The kind.
+    /// The type of the filter.
     pub filter_type: String,
 }
 
-/// A tag filter. Mirrors `v1TagFilterSummary`.
+/// A tag filter, which selects the resources that resource roles apply to. Mirrors `v1TagFilterSummary`.
 #[model(key = "metadata/uid", names(TagFilterSummary))]
 pub struct TagFilter {
-    /// Name and uid.
+    /// The tag filter's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the tag filter.
     pub spec: TagFilterSpec,
 }
 
-/// Which tags a filter lets through. Mirrors `v1TagFilterSpec`.
+/// The conditions of a tag filter. Mirrors `v1TagFilterSpec`.
 #[model]
 pub struct TagFilterSpec {
-    /// The conditions.
+    /// The conditions that a resource's tags must satisfy.
     #[wire("filterGroup")]
     pub group: Option<TagConditions>,
 }
 
-/// Conditions on tags. Mirrors `v1TagFilterGroup`.
+/// A group of tag conditions, combined with AND or OR. Mirrors `v1TagFilterGroup`.
 #[model]
 pub struct TagConditions {
-    /// Whether all must hold or one.
+    /// Whether all conditions must match (AND) or at least one (OR).
     pub conjunction: Option<Conjunction>,
-    /// The conditions.
+    /// The tag conditions.
     pub filters: Vec<TagCondition>,
 }
 
 /// A condition on a tag. Mirrors `v1TagFilterItem`.
 #[model]
 pub struct TagCondition {
-    /// The key.
+    /// The tag key to test.
     pub key: String,
-    /// Whether it must not hold.
+    /// Whether to negate the condition.
     pub negation: bool,
-    /// How it is compared.
+    /// The comparison operator.
     pub operator: Option<TagOperator>,
-    /// The values, in YAML.
+    /// The tag values to compare against.
     pub values: Vec<String>,
 }
 
-/// How conditions belong together. Mirrors `v1SearchFilterConjunctionOperator`.
+/// The logical operator that combines conditions. Mirrors `v1SearchFilterConjunctionOperator`.
 #[open_enum]
 pub enum Conjunction {
-    /// All must hold.
+    /// All conditions must match.
     And = "and",
-    /// One must hold.
+    /// At least one condition must match.
     Or = "or",
 }
 
-/// A tag filter as it is to be. Mirrors `v1TagFilter`.
+/// The desired configuration of a tag filter. Mirrors `v1TagFilter`.
 #[options]
 pub struct TagFilterOptions {
-    /// The name.
+    /// The name of the tag filter.
     #[wire("metadata/name")]
     pub name: String,
-    /// Whether all conditions must hold, or one.
+    /// Whether all conditions must match (AND) or at least one (OR).
     #[wire("spec/filterGroup/conjunction")]
     pub conjunction: Option<Conjunction>,
-    /// The conditions.
+    /// The tag conditions.
     #[wire("spec/filterGroup/filters")]
     pub conditions: Vec<TagConditionOptions>,
 }
@@ -97,38 +97,38 @@ pub struct TagFilterOptions {
 pub struct TagConditionOptions {
     /// The tag's key.
     pub key: String,
-    /// Whether it must not hold.
+    /// Whether to negate the condition.
     pub negation: Option<bool>,
-    /// How they are compared.
+    /// The comparison operator.
     pub operator: Option<TagOperator>,
-    /// The values, of which the tag must have one.
+    /// The tag values to compare against. The tag must have one of them.
     pub values: Vec<String>,
 }
 
-/// Tag filters of the tenant.
+/// Manages the tenant's tag filters, which select resources for resource roles.
 #[calls(tag_filters, noun = "tag_filter")]
 impl TagFilters {
-    /// All of them, page by page.
+    /// Lists the tag filters, one page at a time.
     ///
-    /// Mirrors `GET /v1/filters`.
+    /// Calls `GET /v1/filters`.
     #[get("/v1/filters", tenant)]
     pub fn list(&self) -> Pager<TagFilterSummary>;
 
-    /// One filter.
+    /// Gets a tag filter.
     ///
-    /// Mirrors `GET /v1/filters/tag/{uid}`.
+    /// Calls `GET /v1/filters/tag/{uid}`.
     #[get("/v1/filters/tag/{uid}", tenant)]
     pub async fn get(&self, #[of(TagFilterSummary)] uid: &str) -> Result<TagFilter, Error>;
 
-    /// Creates a filter and returns its uid.
+    /// Creates a tag filter and returns its UID.
     ///
-    /// Mirrors `POST /v1/filters/tag`.
+    /// Calls `POST /v1/filters/tag`.
     #[post("/v1/filters/tag", tenant, answer = "uid")]
     pub async fn create(&self, options: &TagFilterOptions) -> Result<String, Error>;
 
-    /// Replaces a filter.
+    /// Replaces a tag filter.
     ///
-    /// Mirrors `PUT /v1/filters/tag/{uid}`.
+    /// Calls `PUT /v1/filters/tag/{uid}`.
     #[put("/v1/filters/tag/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -136,9 +136,9 @@ impl TagFilters {
         options: &TagFilterOptions,
     ) -> Result<(), Error>;
 
-    /// Deletes a filter.
+    /// Deletes a tag filter.
     ///
-    /// Mirrors `DELETE /v1/filters/tag/{uid}`.
+    /// Calls `DELETE /v1/filters/tag/{uid}`.
     #[delete("/v1/filters/tag/{uid}", tenant)]
     pub async fn delete(&self, #[of(TagFilterSummary)] uid: &str) -> Result<(), Error>;
 }

@@ -1,4 +1,4 @@
-//! Teams: users with common roles.
+//! Teams: groups of users who share roles.
 
 use std::collections::BTreeMap;
 
@@ -12,105 +12,105 @@ use crate::{
     Role,
 };
 
-/// A team. Mirrors `v1Team`.
+/// A team: a group of users who share roles. Mirrors `v1Team`.
 #[model(key = "metadata/uid")]
 pub struct Team {
-    /// Name and uid.
+    /// The team's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the team.
     pub spec: TeamSpec,
 }
 
-/// Who is in a team, and what it may do. Mirrors `v1TeamSpec`.
+/// The members and roles of a team. Mirrors `v1TeamSpec`.
 #[model]
 pub struct TeamSpec {
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
-    /// Where it comes from.
+    /// The sources that the team originates from.
     pub sources: Vec<String>,
-    /// The users' uids.
+    /// The UIDs of the team's members.
     pub users: Vec<String>,
 }
 
-/// A team as it is to be. Mirrors `v1Team`.
+/// The desired configuration of a team. Mirrors `v1Team`.
 #[options]
 pub struct TeamOptions {
-    /// Annotations.
+    /// The annotations of the team.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the team. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the team.
     #[wire("metadata/name")]
     pub name: String,
-    /// The roles' uids.
+    /// The UIDs of the roles.
     #[wire("spec/roles")]
     pub roles: Vec<String>,
-    /// Where it comes from.
+    /// The sources that the team originates from.
     #[wire("spec/sources")]
     pub sources: Vec<String>,
-    /// The users' uids.
+    /// The UIDs of the team's members.
     #[wire("spec/users")]
     pub users: Vec<String>,
 }
 
-/// Which teams to list, and in which order.
+/// Filter and sort options for listing teams.
 #[options(filter)]
 pub struct TeamFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
-/// Teams.
+/// Manages teams.
 #[calls(teams, noun = "team")]
 impl Teams {
-    /// All of them, page by page.
+    /// Lists the teams, one page at a time.
     ///
-    /// Mirrors `GET /v1/teams`.
+    /// Calls `GET /v1/teams`.
     #[get("/v1/teams", tenant)]
     pub fn list(&self, filter: &TeamFilter) -> Pager<Team>;
 
-    /// One team.
+    /// Gets a team.
     ///
-    /// Mirrors `GET /v1/teams/{uid}`.
+    /// Calls `GET /v1/teams/{uid}`.
     #[get("/v1/teams/{uid}", tenant)]
     pub async fn get(&self, #[of(Team)] uid: &str) -> Result<Team, Error>;
 
-    /// Creates a team and returns its uid.
+    /// Creates a team and returns its UID.
     ///
-    /// Mirrors `POST /v1/teams`.
+    /// Calls `POST /v1/teams`.
     #[post("/v1/teams", tenant, answer = "uid")]
     pub async fn create(&self, options: &TeamOptions) -> Result<String, Error>;
 
     /// Replaces a team.
     ///
-    /// Mirrors `PUT /v1/teams/{uid}`.
+    /// Calls `PUT /v1/teams/{uid}`.
     #[put("/v1/teams/{uid}", tenant)]
     pub async fn update(&self, #[of(Team)] uid: &str, options: &TeamOptions) -> Result<(), Error>;
 
-    /// Deletes a team. Its users stay.
+    /// Deletes a team. Its users are not deleted.
     ///
-    /// Mirrors `DELETE /v1/teams/{uid}`.
+    /// Calls `DELETE /v1/teams/{uid}`.
     #[delete("/v1/teams/{uid}", tenant)]
     pub async fn delete(&self, #[of(Team)] uid: &str) -> Result<(), Error>;
 
-    /// The roles in the tenant.
+    /// Lists the team's tenant roles.
     ///
-    /// Mirrors `GET /v1/teams/{uid}/roles`.
+    /// Calls `GET /v1/teams/{uid}/roles`.
     #[get("/v1/teams/{uid}/roles", tenant, answer = "roles")]
     pub async fn tenant_roles(&self, #[of(Team)] uid: &str) -> Result<Vec<Reference>, Error>;
 
-    /// Makes these the only roles in the tenant.
+    /// Replaces all of the team's tenant roles.
     ///
-    /// Mirrors `PUT /v1/teams/{uid}/roles`.
+    /// Calls `PUT /v1/teams/{uid}/roles`.
     #[put("/v1/teams/{uid}/roles", tenant)]
     pub async fn replace_tenant_roles(
         &self,
@@ -118,15 +118,15 @@ impl Teams {
         #[of(Role)] roles: &[String],
     ) -> Result<(), Error>;
 
-    /// The roles in each project.
+    /// Lists the team's roles in each project.
     ///
-    /// Mirrors `GET /v1/teams/{uid}/projects`.
+    /// Calls `GET /v1/teams/{uid}/projects`.
     #[get("/v1/teams/{uid}/projects", tenant, answer = "projects")]
     pub async fn project_roles(&self, #[of(Team)] uid: &str) -> Result<Vec<ProjectRoles>, Error>;
 
-    /// Makes these the only roles in projects.
+    /// Replaces all of the team's project roles.
     ///
-    /// Mirrors `PUT /v1/teams/{uid}/projects`.
+    /// Calls `PUT /v1/teams/{uid}/projects`.
     #[put("/v1/teams/{uid}/projects", tenant)]
     pub async fn replace_project_roles(
         &self,
@@ -134,15 +134,15 @@ impl Teams {
         options: &ProjectRolesOptions,
     ) -> Result<(), Error>;
 
-    /// The roles that hold for resources with certain tags.
+    /// Lists the team's resource roles, which apply to resources that match tag filters.
     ///
-    /// Mirrors `GET /v1/teams/{uid}/resourceRoles`.
+    /// Calls `GET /v1/teams/{uid}/resourceRoles`.
     #[get("/v1/teams/{uid}/resourceRoles", tenant, answer = "resourceRoles")]
     pub async fn resource_roles(&self, #[of(Team)] uid: &str) -> Result<Vec<ResourceRoles>, Error>;
 
-    /// Adds roles that hold for resources with certain tags.
+    /// Assigns resource roles to the team. They apply to resources that match tag filters.
     ///
-    /// Mirrors `POST /v1/teams/{uid}/resourceRoles`.
+    /// Calls `POST /v1/teams/{uid}/resourceRoles`.
     #[post("/v1/teams/{uid}/resourceRoles", tenant)]
     pub async fn add_resource_roles(
         &self,
@@ -150,9 +150,9 @@ impl Teams {
         options: &ResourceRolesOptions,
     ) -> Result<(), Error>;
 
-    /// Changes roles that hold for resources with certain tags.
+    /// Updates one of the team's resource role assignments.
     ///
-    /// Mirrors `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
+    /// Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
     #[patch("/v1/teams/{uid}/resourceRoles/{resource_roles}", tenant)]
     pub async fn update_resource_roles(
         &self,

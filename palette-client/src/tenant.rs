@@ -1,67 +1,69 @@
-//! Settings of the tenant.
+//! Tenant settings.
 
 use sdk_transport::{
     Error,
     definition::{calls, model, open_enum, options},
 };
 
-/// Whether nodes that fail are replaced by themselves. Mirrors `v1NodesAutoRemediationSettings`.
+/// The settings for node auto-remediation, which replaces unhealthy nodes automatically. Mirrors
+/// `v1NodesAutoRemediationSettings`.
 #[model]
 pub struct RemediationSettings {
-    /// Whether they are left as they are.
+    /// Whether auto-remediation is turned off, so that unhealthy nodes are not replaced.
     #[wire("disableNodesAutoRemediation")]
     pub is_disabled: bool,
-    /// Whether the setting holds.
+    /// Whether this setting is in effect.
     pub is_enabled: bool,
 }
 
-/// Whether nodes that fail are replaced by themselves. Mirrors `v1NodesAutoRemediationSettings`.
+/// The desired settings for node auto-remediation, which replaces unhealthy nodes automatically. Mirrors
+/// `v1NodesAutoRemediationSettings`.
 #[options]
 pub struct RemediationOptions {
-    /// Whether they are left as they are.
+    /// Whether auto-remediation is turned off, so that unhealthy nodes are not replaced.
     #[wire("disableNodesAutoRemediation")]
     pub is_disabled: bool,
-    /// Whether the setting holds.
+    /// Whether this setting is in effect.
     #[wire("isEnabled")]
     pub is_enabled: bool,
 }
 
-/// What holds for all clusters of the tenant. Mirrors `v1TenantClusterSettings`.
+/// The settings that apply to all clusters in the tenant. Mirrors `v1TenantClusterSettings`.
 #[model]
 pub struct TenantClusterSettings {
-    /// Whether nodes that fail are replaced by themselves.
+    /// The settings for automatic replacement of unhealthy nodes.
     #[wire("nodesAutoRemediationSetting")]
     pub remediation: Option<RemediationSettings>,
 }
 
-/// What holds for all clusters of a project. Mirrors `v1ProjectClusterSettings`.
+/// The settings that apply to all clusters in a project. Mirrors `v1ProjectClusterSettings`.
 #[model]
 pub struct ProjectClusterSettings {
-    /// Whether nodes that fail are replaced by themselves.
+    /// The settings for automatic replacement of unhealthy nodes.
     #[wire("nodesAutoRemediationSetting")]
     pub remediation: Option<RemediationSettings>,
-    /// What holds for the tenant.
+    /// The tenant-wide cluster settings.
     pub tenant_cluster_settings: Option<TenantClusterSettings>,
 }
 
-/// Whether users get their roles as role bindings in clusters by themselves. Mirrors
+/// Whether Palette automatically creates Kubernetes role bindings from users' Palette roles. Mirrors
 /// `v1TenantClusterRbacSettings.automaticClusterRoleBinding`.
 #[open_enum]
 pub enum AutomaticRoleBinding {
-    /// Nothing is said.
+    /// The setting has not been configured.
     Unset = "none",
-    /// They do.
+    /// Role bindings are created automatically.
     Enabled = "enabled",
-    /// They do not.
+    /// Role bindings are not created automatically.
     Disabled = "disabled",
 }
 
-/// Settings of the tenant, by the uid that [`Client::whoami`](crate::Client::whoami) tells.
+/// Manages the tenant's settings. Get the tenant UID from [`Client::whoami`](crate::Client::whoami).
 #[calls(tenant_settings(tenant_uid), noun = "tenant")]
 impl TenantSettings {
-    /// How long a session lasts, in minutes.
+    /// Gets the session timeout, in minutes.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/authTokenSettings`.
+    /// Calls `GET /v1/tenants/{tenantUid}/authTokenSettings`.
     #[get(
         "/v1/tenants/{tenant_uid}/authTokenSettings",
         tenant,
@@ -69,33 +71,33 @@ impl TenantSettings {
     )]
     pub async fn session_minutes(&self) -> Result<u32, Error>;
 
-    /// Sets how long a session lasts, in minutes.
+    /// Sets the session timeout, in minutes.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
     #[put("/v1/tenants/{tenant_uid}/authTokenSettings", tenant)]
     pub async fn set_session_minutes(
         &self,
         #[wire("expiryTimeMinutes")] minutes: u32,
     ) -> Result<(), Error>;
 
-    /// What holds for all clusters.
+    /// Gets the settings that apply to all clusters in the tenant.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
+    /// Calls `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
     #[get("/v1/tenants/{tenant_uid}/preferences/clusterSettings", tenant)]
     pub async fn clusters(&self) -> Result<TenantClusterSettings, Error>;
 
-    /// Says whether nodes that fail are replaced by themselves.
+    /// Sets whether unhealthy nodes are replaced automatically across the tenant.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
     #[put(
         "/v1/tenants/{tenant_uid}/preferences/clusterSettings/nodesAutoRemediationSetting",
         tenant
     )]
     pub async fn set_remediation(&self, options: &RemediationOptions) -> Result<(), Error>;
 
-    /// Whether users get their roles as role bindings in clusters by themselves.
+    /// Checks whether Palette automatically creates cluster role bindings from users' roles.
     ///
-    /// Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+    /// Calls `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
     #[get(
         "/v1/tenants/{tenant_uid}/preferences/clusterRbacSettings",
         tenant,
@@ -103,9 +105,9 @@ impl TenantSettings {
     )]
     pub async fn automatic_role_binding(&self) -> Result<Option<AutomaticRoleBinding>, Error>;
 
-    /// Says whether users get their roles as role bindings in clusters by themselves.
+    /// Sets whether Palette automatically creates cluster role bindings from users' roles.
     ///
-    /// Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+    /// Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
     #[put("/v1/tenants/{tenant_uid}/preferences/clusterRbacSettings", tenant)]
     pub async fn set_automatic_role_binding(
         &self,

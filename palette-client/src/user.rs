@@ -1,4 +1,4 @@
-//! Users, and the one behind the credentials.
+//! Palette users, including the current user.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -11,12 +11,12 @@ use crate::{
     ResourceRolesOptions, Role,
 };
 
-/// Who the credentials belong to. Mirrors `v1UserInfo`.
+/// The user that the client's credentials belong to. Mirrors `v1UserInfo`.
 #[model]
 pub struct User {
-    /// The user's uid.
+    /// The UID of the user.
     pub user_uid: String,
-    /// The tenant's uid.
+    /// The UID of the tenant.
     pub tenant_uid: String,
     /// The organization's name.
     pub org_name: String,
@@ -24,20 +24,20 @@ pub struct User {
 
 #[calls(noun = "user")]
 impl Client {
-    /// Who the credentials belong to: the cheapest way to find out whether they are accepted.
+    /// Gets the user that the credentials belong to. This is the cheapest way to check that the credentials are valid.
     ///
-    /// Mirrors `GET /v1/users/info`.
+    /// Calls `GET /v1/users/info`.
     ///
     /// # Errors
-    /// [`Unauthorized`](crate::ErrorKind::Unauthorized) if they are not accepted.
+    /// [`Unauthorized`](crate::ErrorKind::Unauthorized) if Palette rejects the credentials.
     #[get("/v1/users/info", tenant)]
     pub async fn whoami(&self) -> Result<User, Error>;
 
-    /// The roles that the credentials have here: those in the tenant and, if the client works in a project, those in the project, those that come
-    /// from teams among them.
+    /// Lists the current user's roles. Includes tenant roles, roles in the client's project if it has one, and roles
+    /// inherited from teams.
     ///
     /// # Errors
-    /// [`Forbidden`](crate::ErrorKind::Forbidden) if they may not read users, which needs a role in the tenant.
+    /// [`Forbidden`](crate::ErrorKind::Forbidden) if you lack permission to read users, which requires a tenant role.
     pub async fn my_roles(&self) -> Result<Vec<Reference>, Error> {
         let uid = self.whoami().await?.user_uid;
         let users = self.users();
@@ -54,36 +54,36 @@ impl Client {
     }
 }
 
-/// A user. Mirrors `v1User`.
+/// A Palette user account. Mirrors `v1User`.
 #[model(key = "metadata/uid")]
 pub struct UserAccount {
-    /// Name and uid.
+    /// The user's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the user.
     pub spec: UserAccountSpec,
-    /// How it is.
+    /// The current status of the user.
     pub status: UserAccountStatus,
 }
 
-/// Who a user is. Mirrors `v1UserSpec`.
+/// The name, email address and roles of a user. Mirrors `v1UserSpec`.
 #[model]
 pub struct UserAccountSpec {
-    /// The e-mail address.
+    /// The user's email address.
     pub email_id: String,
-    /// The first name.
+    /// The user's first name.
     pub first_name: String,
-    /// The last name.
+    /// The user's last name.
     pub last_name: String,
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
 }
 
-/// Whether a user can log in. Mirrors `v1UserStatus`.
+/// The status of a user account. Mirrors `v1UserStatus`.
 #[model]
 pub struct UserAccountStatus {
-    /// The address at which the user sets a password.
+    /// The link at which the user activates the account and sets a password.
     pub activation_link: String,
-    /// Whether it is active.
+    /// Whether the user account is active.
     pub is_active: bool,
     /// Whether the password is being reset.
     pub is_password_resetting: bool,
@@ -91,78 +91,78 @@ pub struct UserAccountStatus {
     pub last_sign_in: Option<Timestamp>,
 }
 
-/// A user in a list, with roles, teams and projects. Mirrors `v1UserSummary`.
+/// A summary of a user, including roles, teams and projects. Mirrors `v1UserSummary`.
 #[model(key = "metadata/uid", names(UserAccount))]
 pub struct UserSummary {
-    /// Name and uid.
+    /// The user's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the user.
     pub spec: UserSummarySpec,
-    /// How it is.
+    /// The current status of the user.
     pub status: UserAccountStatus,
 }
 
-/// Who a listed user is. Mirrors `v1UserSpecSummary`.
+/// The name, roles, teams and projects in a user summary. Mirrors `v1UserSpecSummary`.
 #[model]
 pub struct UserSummarySpec {
-    /// The e-mail address.
+    /// The user's email address.
     pub email_id: String,
-    /// The first name.
+    /// The user's first name.
     pub first_name: String,
-    /// The last name.
+    /// The user's last name.
     pub last_name: String,
-    /// The projects.
+    /// The projects that the user can access.
     pub projects: Vec<Reference>,
-    /// How many projects there are.
+    /// The number of projects that the user can access.
     pub projects_count: i32,
-    /// The roles.
+    /// The assigned roles.
     pub roles: Vec<Reference>,
-    /// The teams.
+    /// The teams that the user belongs to.
     pub teams: Vec<Reference>,
 }
 
-/// A new user. Mirrors `v1UserEntity`.
+/// Settings for a new user. Mirrors `v1UserEntity`.
 #[options]
 pub struct UserOptions {
-    /// The name.
+    /// The name of the user.
     #[wire("metadata/name")]
     pub name: String,
-    /// The e-mail address, to which the invitation goes.
+    /// The user's email address. Palette sends the invitation there.
     #[wire("spec/emailId")]
     pub email: String,
-    /// The first name.
+    /// The user's first name.
     #[wire("spec/firstName")]
     pub first_name: Option<String>,
-    /// The last name.
+    /// The user's last name.
     #[wire("spec/lastName")]
     pub last_name: Option<String>,
-    /// How the user logs in.
+    /// The login method of the user.
     #[wire("spec/loginMode")]
     pub login_mode: Option<String>,
-    /// The roles' uids.
+    /// The UIDs of the roles.
     #[wire("spec/roles")]
     pub roles: Vec<String>,
-    /// The teams' uids.
+    /// The UIDs of the teams to add the user to.
     #[wire("spec/teams")]
     pub teams: Vec<String>,
 }
 
-/// A user as it is to be. Mirrors `v1UserUpdateEntity`.
+/// The desired configuration of a user. Mirrors `v1UserUpdateEntity`.
 #[options]
 pub struct UpdateUser {
-    /// The name.
+    /// The name of the user.
     #[wire("metadata/name")]
     pub name: String,
-    /// The e-mail address.
+    /// The user's email address.
     #[wire("spec/emailId")]
     pub email: String,
-    /// The first name.
+    /// The user's first name.
     #[wire("spec/firstName")]
     pub first_name: Option<String>,
-    /// The last name.
+    /// The user's last name.
     #[wire("spec/lastName")]
     pub last_name: Option<String>,
-    /// The roles' uids.
+    /// The UIDs of the roles.
     #[wire("spec/roles")]
     pub roles: Vec<String>,
 }
@@ -170,73 +170,73 @@ pub struct UpdateUser {
 /// The roles of a user in the tenant. Mirrors `v1UserRolesEntity`.
 #[model]
 pub struct UserRoles {
-    /// The roles that come from teams.
+    /// The roles that are inherited from teams.
     pub inherited_roles: Vec<Reference>,
-    /// The roles.
+    /// The assigned roles.
     pub roles: Vec<Reference>,
 }
 
-/// Which users to list, and in which order.
+/// Filter and sort options for listing users.
 #[options(filter)]
 pub struct UserFilter {
-    /// A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
+    /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
-    /// An order like `metadata.name=1`; `-1` means descending.
+    /// The sort order, such as `metadata.name=1`. Use `-1` for descending order.
     #[wire("?orderBy")]
     pub order_by: Option<String>,
-    /// The fields to answer. All by default.
+    /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
 }
 
-/// Which users to search for. Mirrors `v1UsersFilterSpec`.
+/// A filter for searching users. Mirrors `v1UsersFilterSpec`.
 #[options(filter)]
 pub struct UserSearch {
-    /// Exactly this name.
+    /// Only results with exactly this name.
     #[wire("filter/name/eq")]
     pub name: Option<String>,
-    /// A part of the name.
+    /// Only results whose name contains this text.
     #[wire("filter/name/contains")]
     pub name_contains: Option<String>,
-    /// Exactly this e-mail address.
+    /// Only the user with exactly this email address.
     #[wire("filter/emailId/eq")]
     pub email: Option<String>,
-    /// A part of the e-mail address.
+    /// Only users whose email address contains this text.
     #[wire("filter/emailId/contains")]
     pub email_contains: Option<String>,
 }
 
-/// Users of the tenant.
+/// Manages the users of the tenant.
 #[calls(users, noun = "user")]
 impl Users {
-    /// All of them, page by page.
+    /// Lists the users, one page at a time.
     ///
-    /// Mirrors `GET /v1/users`.
+    /// Calls `GET /v1/users`.
     #[get("/v1/users", tenant)]
     pub fn list(&self, filter: &UserFilter) -> Pager<UserAccount>;
 
-    /// Users with their roles, teams and projects.
+    /// Searches for users. The results include their roles, teams and projects.
     ///
-    /// Mirrors `POST /v1/users/summary`.
+    /// Calls `POST /v1/users/summary`.
     #[post("/v1/users/summary", tenant, reading)]
     pub async fn search(&self, filter: &UserSearch) -> Result<List<UserSummary>, Error>;
 
-    /// One user.
+    /// Gets a user.
     ///
-    /// Mirrors `GET /v1/users/{uid}`.
+    /// Calls `GET /v1/users/{uid}`.
     #[get("/v1/users/{uid}", tenant)]
     pub async fn get(&self, #[of(UserAccount)] uid: &str) -> Result<UserAccount, Error>;
 
-    /// Invites a user and returns the uid.
+    /// Invites a user and returns the UID.
     ///
-    /// Mirrors `POST /v1/users`.
+    /// Calls `POST /v1/users`.
     #[post("/v1/users", tenant, answer = "uid")]
     pub async fn create(&self, options: &UserOptions) -> Result<String, Error>;
 
-    /// Replaces a user's name, address and roles.
+    /// Replaces a user's name, email address and roles.
     ///
-    /// Mirrors `PUT /v1/users/{uid}`.
+    /// Calls `PUT /v1/users/{uid}`.
     #[put("/v1/users/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -246,19 +246,19 @@ impl Users {
 
     /// Deletes a user.
     ///
-    /// Mirrors `DELETE /v1/users/{uid}`.
+    /// Calls `DELETE /v1/users/{uid}`.
     #[delete("/v1/users/{uid}", tenant)]
     pub async fn delete(&self, #[of(UserAccount)] uid: &str) -> Result<(), Error>;
 
-    /// The roles in the tenant.
+    /// Lists the user's tenant roles.
     ///
-    /// Mirrors `GET /v1/users/{uid}/roles`.
+    /// Calls `GET /v1/users/{uid}/roles`.
     #[get("/v1/users/{uid}/roles", tenant)]
     pub async fn tenant_roles(&self, #[of(UserAccount)] uid: &str) -> Result<UserRoles, Error>;
 
-    /// Makes these the only roles in the tenant.
+    /// Replaces all of the user's tenant roles.
     ///
-    /// Mirrors `PUT /v1/users/{uid}/roles`.
+    /// Calls `PUT /v1/users/{uid}/roles`.
     #[put("/v1/users/{uid}/roles", tenant)]
     pub async fn replace_tenant_roles(
         &self,
@@ -266,18 +266,18 @@ impl Users {
         #[of(Role)] roles: &[String],
     ) -> Result<(), Error>;
 
-    /// The roles in each project.
+    /// Lists the user's roles in each project.
     ///
-    /// Mirrors `GET /v1/users/{uid}/projects`.
+    /// Calls `GET /v1/users/{uid}/projects`.
     #[get("/v1/users/{uid}/projects", tenant, answer = "projects")]
     pub async fn project_roles(
         &self,
         #[of(UserAccount)] uid: &str,
     ) -> Result<Vec<ProjectRoles>, Error>;
 
-    /// Makes these the only roles in projects.
+    /// Replaces all of the user's project roles.
     ///
-    /// Mirrors `PUT /v1/users/{uid}/projects`.
+    /// Calls `PUT /v1/users/{uid}/projects`.
     #[put("/v1/users/{uid}/projects", tenant)]
     pub async fn replace_project_roles(
         &self,
@@ -285,18 +285,18 @@ impl Users {
         options: &ProjectRolesOptions,
     ) -> Result<(), Error>;
 
-    /// The roles that hold for resources with certain tags.
+    /// Lists the user's resource roles, which apply to resources that match tag filters.
     ///
-    /// Mirrors `GET /v1/users/{uid}/resourceRoles`.
+    /// Calls `GET /v1/users/{uid}/resourceRoles`.
     #[get("/v1/users/{uid}/resourceRoles", tenant, answer = "resourceRoles")]
     pub async fn resource_roles(
         &self,
         #[of(UserAccount)] uid: &str,
     ) -> Result<Vec<ResourceRoles>, Error>;
 
-    /// Adds roles that hold for resources with certain tags.
+    /// Assigns resource roles to the user. They apply to resources that match tag filters.
     ///
-    /// Mirrors `POST /v1/users/{uid}/resourceRoles`.
+    /// Calls `POST /v1/users/{uid}/resourceRoles`.
     #[post("/v1/users/{uid}/resourceRoles", tenant)]
     pub async fn add_resource_roles(
         &self,
@@ -304,9 +304,9 @@ impl Users {
         options: &ResourceRolesOptions,
     ) -> Result<(), Error>;
 
-    /// Removes roles that hold for resources with certain tags.
+    /// Removes a resource role assignment from the user.
     ///
-    /// Mirrors `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
+    /// Calls `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
     #[delete("/v1/users/{uid}/resourceRoles/{resource_roles}", tenant)]
     pub async fn remove_resource_roles(
         &self,

@@ -1,4 +1,4 @@
-//! Variables of profiles: what they ask for, and what clusters answer.
+//! Cluster profile variables and their values on clusters.
 
 use sdk_transport::{
     Error,
@@ -7,10 +7,10 @@ use sdk_transport::{
 
 use crate::{ClusterHandle, ClusterProfileHandle, Variable};
 
-/// What the value of a variable is. Mirrors `v1VariableFormat`.
+/// The data type of a profile variable. Mirrors `v1VariableFormat`.
 #[open_enum]
 pub enum VariableFormat {
-    /// Text.
+    /// A text string.
     Text = "string",
     /// A number.
     Number = "number",
@@ -18,185 +18,185 @@ pub enum VariableFormat {
     Boolean = "boolean",
     /// An IPv4 address.
     Ipv4 = "ipv4",
-    /// An IPv4 network.
+    /// An IPv4 CIDR.
     Ipv4Cidr = "ipv4cidr",
     /// An IPv6 address.
     Ipv6 = "ipv6",
-    /// A version.
+    /// A version number.
     Version = "version",
-    /// Anything, in base64.
+    /// Base64-encoded data.
     Base64 = "base64",
 }
 
-/// How people enter a value. Mirrors `v1VariableInputType`.
+/// The input control that the Palette console shows for a variable. Mirrors `v1VariableInputType`.
 #[open_enum]
 pub enum VariableInput {
-    /// In one line.
+    /// A single-line text field.
     Text = "text",
-    /// By choosing.
+    /// A dropdown list.
     Dropdown = "dropdown",
-    /// In several lines.
+    /// A multi-line text field.
     Multiline = "multiline",
 }
 
-/// A variable of a profile. Mirrors `v1Variable`.
+/// The definition of a cluster profile variable. Mirrors `v1Variable`.
 #[model(key = "name")]
 pub struct ProfileVariable {
-    /// The value if none is given.
+    /// The default value of the variable.
     pub default_value: String,
-    /// What it is, for people.
+    /// A description of the variable.
     pub description: String,
-    /// The name for people.
+    /// The display name of the variable.
     pub display_name: String,
-    /// The format.
+    /// The expected format of the value.
     pub format: Option<VariableFormat>,
-    /// Whether people do not see it.
+    /// Whether the variable is hidden in the Palette console.
     pub hidden: bool,
-    /// Whether it cannot be changed once a cluster has it.
+    /// Whether the value cannot be changed after it is set on a cluster.
     pub immutable: bool,
-    /// How people enter it.
+    /// The input control that the Palette console shows for the variable.
     pub input_type: Option<VariableInput>,
-    /// Whether it is secret; the server then shows a mask.
+    /// Whether the value is sensitive. Palette masks sensitive values in responses.
     pub is_sensitive: bool,
-    /// The name.
+    /// The name of the variable.
     pub name: String,
-    /// What to choose from.
+    /// The choices available for the variable.
     pub options: Vec<VariableChoice>,
-    /// What the value must match.
+    /// A regular expression that the value must match.
     pub regex: String,
     /// Whether a value is required.
     pub required: bool,
 }
 
-/// A value to choose. Mirrors `v1VariableOption`.
+/// One choice in a variable's dropdown list. Mirrors `v1VariableOption`.
 #[model]
 pub struct VariableChoice {
-    /// Whether it is the default.
+    /// Whether this is the default choice.
     #[wire("default")]
     pub is_default: bool,
-    /// What it is, for people.
+    /// A description of the choice.
     pub description: String,
-    /// The name for people.
+    /// The display name of the choice.
     pub label: String,
-    /// The value.
+    /// The value of the choice.
     pub value: String,
 }
 
-/// A variable of a profile as it is to be. Mirrors `v1Variable`.
+/// The desired definition of a cluster profile variable. Mirrors `v1Variable`.
 #[options]
 pub struct VariableOptions {
-    /// The value if none is given.
+    /// The default value of the variable.
     #[wire("defaultValue")]
     pub default_value: Option<String>,
-    /// What it is, for people.
+    /// A description of the variable.
     pub description: Option<String>,
-    /// The name for people.
+    /// The display name of the variable.
     #[wire("displayName")]
     pub display_name: Option<String>,
-    /// The format.
+    /// The expected format of the value.
     pub format: Option<VariableFormat>,
-    /// Whether people do not see it.
+    /// Whether the variable is hidden in the Palette console.
     pub hidden: Option<bool>,
-    /// Whether it cannot be changed once a cluster has it.
+    /// Whether the value cannot be changed after it is set on a cluster.
     pub immutable: Option<bool>,
-    /// How people enter it.
+    /// The input control that the Palette console shows for the variable.
     #[wire("inputType")]
     pub input_type: Option<VariableInput>,
-    /// Whether it is secret; the server then shows a mask.
+    /// Whether the value is sensitive. Palette masks sensitive values in responses.
     #[wire("isSensitive")]
     pub is_sensitive: Option<bool>,
-    /// The name.
+    /// The name of the variable.
     pub name: String,
-    /// What to choose from.
+    /// The choices available for the variable.
     pub options: Vec<VariableChoiceOptions>,
-    /// What the value must match.
+    /// A regular expression that the value must match.
     pub regex: Option<String>,
     /// Whether a value is required.
     pub required: Option<bool>,
 }
 
-/// A value to choose. Mirrors `v1VariableOption`.
+/// One choice in a variable's dropdown list. Mirrors `v1VariableOption`.
 #[options]
 pub struct VariableChoiceOptions {
-    /// Whether it is the default.
+    /// Whether this is the default choice.
     #[wire("default")]
     pub is_default: Option<bool>,
-    /// What it is, for people.
+    /// A description of the choice.
     pub description: Option<String>,
-    /// The name for people.
+    /// The display name of the choice.
     pub label: Option<String>,
-    /// The value.
+    /// The value of the choice.
     pub value: String,
 }
 
-/// Variables of a profile. Mirrors `v1Variables`.
+/// The variable definitions of a profile. Mirrors `v1Variables`.
 #[options]
 pub struct VariablesOptions {
-    /// The variables.
+    /// The variables of the profile.
     pub variables: Vec<VariableOptions>,
 }
 
 /// The variables of one profile on a cluster. Mirrors `v1SpectroClusterVariables`.
 #[model]
 pub struct ClusterVariables {
-    /// The profile's uid.
+    /// The UID of the profile.
     pub profile_uid: String,
-    /// The variables.
+    /// The variables and their values on the cluster.
     pub variables: Vec<ClusterVariable>,
 }
 
 /// A variable of a profile with its value on a cluster. Mirrors `v1SpectroClusterVariableResponse`.
 #[model(key = "name")]
 pub struct ClusterVariable {
-    /// The value if none is given.
+    /// The default value of the variable.
     pub default_value: String,
-    /// What it is, for people.
+    /// A description of the variable.
     pub description: String,
-    /// The name for people.
+    /// The display name of the variable.
     pub display_name: String,
-    /// The format.
+    /// The expected format of the value.
     pub format: Option<VariableFormat>,
-    /// Whether people do not see it.
+    /// Whether the variable is hidden in the Palette console.
     pub hidden: bool,
-    /// Whether it cannot be changed once a cluster has it.
+    /// Whether the value cannot be changed after it is set on a cluster.
     pub immutable: bool,
-    /// How people enter it.
+    /// The input control that the Palette console shows for the variable.
     pub input_type: Option<VariableInput>,
-    /// Whether it is secret; the server then shows a mask.
+    /// Whether the value is sensitive. Palette masks sensitive values in responses.
     pub is_sensitive: bool,
-    /// The name.
+    /// The name of the variable.
     pub name: String,
-    /// What to choose from.
+    /// The choices available for the variable.
     pub options: Vec<VariableChoice>,
-    /// What the value must match.
+    /// A regular expression that the value must match.
     pub regex: String,
     /// Whether a value is required.
     pub required: bool,
-    /// The value on this cluster; a mask if it is secret.
+    /// The value on this cluster. Masked if the variable is sensitive.
     pub value: String,
 }
 
 /// Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`.
 #[options]
 pub struct ProfileValuesOptions {
-    /// The profile's uid.
+    /// The UID of the profile.
     #[wire("profileUid")]
     pub profile_uid: String,
-    /// The variables.
+    /// The variables and the values to set.
     pub variables: Vec<Variable>,
 }
 
 #[calls(noun = "variable")]
 impl ClusterHandle {
-    /// The variables of the cluster's profiles with their values.
+    /// Lists the variables of the cluster's profiles and their values.
     ///
-    /// Mirrors `GET /v1/spectroclusters/{uid}/variables`.
+    /// Calls `GET /v1/spectroclusters/{uid}/variables`.
     #[get("/v1/spectroclusters/{uid}/variables", called = "list")]
     pub async fn variables(&self) -> Result<Vec<ClusterVariables>, Error>;
 
-    /// Changes values; variables that are not named keep theirs. It may replace nodes.
+    /// Updates variable values on the cluster. Variables that you omit keep their values. This may repave nodes.
     ///
-    /// Mirrors `PATCH /v1/spectroclusters/{uid}/variables`.
+    /// Calls `PATCH /v1/spectroclusters/{uid}/variables`.
     #[patch("/v1/spectroclusters/{uid}/variables", called = "update")]
     pub async fn update_variables(
         &self,
@@ -206,9 +206,9 @@ impl ClusterHandle {
 
 #[calls(noun = "profile_variable")]
 impl ClusterProfileHandle {
-    /// The profile's variables.
+    /// Lists the profile's variables.
     ///
-    /// Mirrors `GET /v1/clusterprofiles/{uid}/variables`.
+    /// Calls `GET /v1/clusterprofiles/{uid}/variables`.
     #[get(
         "/v1/clusterprofiles/{uid}/variables",
         called = "list",
@@ -216,21 +216,21 @@ impl ClusterProfileHandle {
     )]
     pub async fn variables(&self) -> Result<Vec<ProfileVariable>, Error>;
 
-    /// Makes these the profile's only variables.
+    /// Replaces all of the profile's variables.
     ///
-    /// Mirrors `PUT /v1/clusterprofiles/{uid}/variables`.
+    /// Calls `PUT /v1/clusterprofiles/{uid}/variables`.
     #[put("/v1/clusterprofiles/{uid}/variables", called = "replace")]
     pub async fn replace_variables(&self, options: &VariablesOptions) -> Result<(), Error>;
 
-    /// Adds variables, or changes those that are there.
+    /// Updates the profile's variables. Variables that do not exist yet are added.
     ///
-    /// Mirrors `PATCH /v1/clusterprofiles/{uid}/variables`.
+    /// Calls `PATCH /v1/clusterprofiles/{uid}/variables`.
     #[patch("/v1/clusterprofiles/{uid}/variables", called = "update")]
     pub async fn update_variables(&self, options: &VariablesOptions) -> Result<(), Error>;
 
-    /// Removes variables by their names.
+    /// Removes variables from the profile by name.
     ///
-    /// Mirrors `DELETE /v1/clusterprofiles/{uid}/variables`.
+    /// Calls `DELETE /v1/clusterprofiles/{uid}/variables`.
     #[delete("/v1/clusterprofiles/{uid}/variables", called = "remove", body = "")]
     pub async fn remove_variables(
         &self,

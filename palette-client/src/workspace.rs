@@ -1,4 +1,4 @@
-//! Workspaces: namespaces on several clusters of a project, with common limits, role bindings and backups.
+//! Workspaces: namespaces across several clusters in a project, with shared quotas, role bindings and backups.
 
 use std::collections::BTreeMap;
 
@@ -13,119 +13,121 @@ use crate::{
     WorkspaceBackupConfig, WorkspaceBackupPolicy, reading::named,
 };
 
-/// A workspace in a list. Mirrors `v1DashboardWorkspace`.
+/// A summary of a workspace, as returned by list calls. Mirrors `v1DashboardWorkspace`.
 #[model(key = "metadata/uid", names(Workspace))]
 pub struct WorkspaceSummary {
-    /// Name and uid.
+    /// The workspace's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the workspace.
     pub spec: WorkspaceSummarySpec,
-    /// How it is.
+    /// The current status of the workspace.
     pub status: WorkspaceSummaryStatus,
 }
 
-/// What a listed workspace consists of. Mirrors `v1DashboardWorkspaceSpec`.
+/// The specification in a workspace summary. Mirrors `v1DashboardWorkspaceSpec`.
 #[model]
 pub struct WorkspaceSummarySpec {
-    /// The clusters.
+    /// The clusters in the workspace.
     #[wire("clusterRefs")]
     pub clusters: Vec<Reference>,
     /// The names of the namespaces.
     pub namespaces: Vec<String>,
-    /// What all namespaces together may use.
+    /// The resource quota for all namespaces in the workspace combined.
     pub quota: Option<WorkspaceSummaryQuota>,
 }
 
-/// What a listed workspace may use. Mirrors `v1DashboardWorkspaceQuota`.
+/// The resource quota in a workspace summary. Mirrors `v1DashboardWorkspaceQuota`.
 #[model]
 pub struct WorkspaceSummaryQuota {
-    /// The resources.
+    /// The CPU, memory and GPU limits.
     #[wire("resourceAllocation")]
     pub resources: Option<WorkspaceSummaryResources>,
 }
 
-/// What a listed workspace may use. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`.
+/// The CPU, memory and GPU limits in a workspace summary. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`.
 #[model]
 pub struct WorkspaceSummaryResources {
-    /// CPU cores.
+    /// Maximum number of CPU cores.
     pub cpu: f64,
-    /// GPUs.
+    /// The GPU limit.
     #[wire("gpuConfig")]
     pub gpu: Option<GpuLimit>,
-    /// Memory, in MiB.
+    /// Maximum memory, in MiB.
     pub memory: f64,
 }
 
-/// What a workspace uses. Mirrors `v1DashboardWorkspaceStatus`.
+/// The resource usage of a workspace. Mirrors `v1DashboardWorkspaceStatus`.
 #[model]
 pub struct WorkspaceSummaryStatus {
-    /// Each namespace.
+    /// The resource usage of each namespace.
     pub namespaces: Vec<WorkspaceNamespaceUsage>,
-    /// All of them together.
+    /// The combined resource usage of all namespaces.
     pub total: Option<WorkspaceUsage>,
 }
 
-/// What a namespace of a workspace uses. Mirrors `v1DashboardWorkspaceNamespaceAllocation`.
+/// The resource usage of one namespace in a workspace. Mirrors `v1DashboardWorkspaceNamespaceAllocation`.
 #[model]
 pub struct WorkspaceNamespaceUsage {
-    /// The namespace.
+    /// The name of the namespace.
     pub name: String,
-    /// On all clusters together.
+    /// The namespace's combined resource usage across all clusters.
     pub total: Option<WorkspaceUsage>,
 }
 
-/// What is used. Mirrors `v1DashboardWorkspaceAllocation`.
+/// The CPU and memory usage of a workspace or namespace. Mirrors `v1DashboardWorkspaceAllocation`.
 #[model]
 pub struct WorkspaceUsage {
-    /// CPU.
+    /// The CPU usage.
     pub cpu: Option<AllocatedResource>,
-    /// Memory.
+    /// The memory usage.
     pub memory: Option<AllocatedResource>,
 }
 
-/// How much of a resource is used. Mirrors `v1DashboardWorkspaceResourceAllocation`.
+/// The allocated and used amounts of one resource. Mirrors `v1DashboardWorkspaceResourceAllocation`.
 #[model]
 pub struct AllocatedResource {
-    /// What may be used.
+    /// The amount that is allocated.
     pub allocated: f64,
-    /// What is used.
+    /// The amount that is in use.
     #[wire("usage")]
     pub used: f64,
 }
 
-/// A workspace. Mirrors `v1Workspace`.
+/// A workspace: namespaces across several clusters, with shared quotas, role bindings and backups. Mirrors
+/// `v1Workspace`.
 #[model(key = "metadata/uid")]
 pub struct Workspace {
-    /// Name and uid.
+    /// The workspace's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// What it consists of.
+    /// The specification of the workspace.
     pub spec: WorkspaceSpec,
-    /// How it is.
+    /// The current status of the workspace.
     pub status: WorkspaceStatus,
 }
 
-/// What a workspace consists of. Mirrors `v1WorkspaceSpec`.
+/// The specification of a workspace. Mirrors `v1WorkspaceSpec`.
 #[model]
 pub struct WorkspaceSpec {
-    /// The clusters.
+    /// The clusters in the workspace.
     #[wire("clusterRefs")]
     pub clusters: Vec<WorkspaceCluster>,
-    /// The namespaces.
+    /// The namespaces in the workspace.
     #[wire("clusterNamespaces")]
     pub namespaces: Vec<WorkspaceNamespace>,
-    /// The role bindings.
+    /// The Kubernetes role bindings.
     #[wire("clusterRbacs")]
     pub rbacs: Vec<Rbac>,
-    /// What is done by itself.
+    /// The policies of the workspace, such as scheduled backups.
     pub policies: Option<WorkspacePolicies>,
-    /// What all namespaces together may use.
+    /// The resource quota for all namespaces in the workspace combined.
     pub quota: Option<WorkspaceQuota>,
 }
 
-/// A cluster of a workspace or a cluster group. Mirrors `v1WorkspaceClusterRef` and `v1ClusterGroupClusterRef`.
+/// A reference to a cluster in a workspace or cluster group. Mirrors `v1WorkspaceClusterRef` and
+/// `v1ClusterGroupClusterRef`.
 #[model(key = "uid", names(Cluster))]
 pub struct WorkspaceCluster {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     #[wire("clusterUid")]
     pub uid: String,
     /// The cluster's name.
@@ -136,114 +138,114 @@ pub struct WorkspaceCluster {
 /// A namespace of a workspace. Mirrors `v1WorkspaceClusterNamespace`.
 #[model(key = "name")]
 pub struct WorkspaceNamespace {
-    /// The name, or a pattern.
+    /// The namespace name, or a regular expression if `is_regex` is set.
     pub name: String,
     /// Whether the name is a regular expression.
     pub is_regex: bool,
-    /// Which images it may not run.
+    /// The container images that are not allowed in the namespace.
     pub image: Option<WorkspaceImages>,
-    /// What it may use.
+    /// The resource quotas of the namespace.
     #[wire("namespaceResourceAllocation")]
     pub resources: Option<WorkspaceNamespaceResources>,
 }
 
-/// Which images a namespace may not run. Mirrors `v1WorkspaceNamespaceImage`.
+/// The container images that are not allowed in a namespace. Mirrors `v1WorkspaceNamespaceImage`.
 #[model]
 pub struct WorkspaceImages {
-    /// The images, e.g. `nginx:latest`.
+    /// The denied images, such as `nginx:latest`.
     #[wire("blackListedImages")]
     pub denied: Vec<String>,
 }
 
-/// What a namespace of a workspace may use. Mirrors `v1WorkspaceNamespaceResourceAllocation`.
+/// The resource quotas of a namespace in a workspace. Mirrors `v1WorkspaceNamespaceResourceAllocation`.
 #[model]
 pub struct WorkspaceNamespaceResources {
-    /// On clusters that have limits of their own.
+    /// The quotas for specific clusters, which override the default.
     #[wire("clusterResourceAllocations")]
     pub clusters: Vec<WorkspaceClusterResources>,
-    /// On every other cluster.
+    /// The default quota, for clusters that have no specific quota.
     #[wire("defaultResourceAllocation")]
     pub default: Option<NamespaceResources>,
 }
 
-/// What a namespace may use on one cluster. Mirrors `v1ClusterResourceAllocation`.
+/// The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`.
 #[model]
 pub struct WorkspaceClusterResources {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// What it may use.
+    /// The CPU, memory and GPU limits.
     #[wire("resourceAllocation")]
     pub resources: Option<NamespaceResources>,
 }
 
-/// What is done in a workspace by itself. Mirrors `v1WorkspacePolicies`.
+/// The policies of a workspace. Mirrors `v1WorkspacePolicies`.
 #[model]
 pub struct WorkspacePolicies {
-    /// Backups.
+    /// The backup policy of the workspace.
     #[wire("backupPolicy")]
     pub backup: Option<WorkspaceBackupConfig>,
 }
 
-/// What all namespaces of a workspace together may use. Mirrors `v1WorkspaceQuota`.
+/// The resource quota for all namespaces in a workspace combined. Mirrors `v1WorkspaceQuota`.
 #[model]
 pub struct WorkspaceQuota {
-    /// The resources; 0 means no limit.
+    /// The CPU, memory and GPU limits. 0 means no limit.
     #[wire("resourceAllocation")]
     pub resources: Option<NamespaceResources>,
 }
 
-/// What could not be set up in a workspace. Mirrors `v1WorkspaceStatus`.
+/// The errors from applying a workspace to its clusters. Mirrors `v1WorkspaceStatus`.
 #[model]
 pub struct WorkspaceStatus {
-    /// What is wrong.
+    /// The errors that occurred.
     pub errors: Vec<WorkspaceError>,
 }
 
-/// Why something could not be set up on a cluster. Mirrors `v1WorkspaceError`.
+/// An error from applying a workspace resource to a cluster. Mirrors `v1WorkspaceError`.
 #[model]
 pub struct WorkspaceError {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
-    /// A sentence.
+    /// A human-readable message with details.
     #[wire("msg")]
     pub message: String,
-    /// The name of what could not be set up.
+    /// The name of the resource that failed.
     pub name: String,
-    /// What it is.
+    /// The type of the resource that failed.
     pub resource_type: String,
 }
 
-/// A new workspace. Mirrors `v1WorkspaceEntity`.
+/// Settings for a new workspace. Mirrors `v1WorkspaceEntity`.
 #[options]
 pub struct WorkspaceOptions {
-    /// Annotations, among them `description`.
+    /// The annotations of the workspace. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
-    /// Labels; the console shows them as tags.
+    /// The labels of the workspace. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name.
+    /// The name of the workspace.
     #[wire("metadata/name")]
     pub name: String,
-    /// The clusters.
+    /// The clusters in the workspace.
     #[wire("spec/clusterRefs")]
     pub clusters: Vec<WorkspaceClusterOptions>,
-    /// The namespaces.
+    /// The namespaces in the workspace.
     #[wire("spec/clusterNamespaces")]
     pub namespaces: Vec<WorkspaceNamespaceOptions>,
-    /// The role bindings.
+    /// The Kubernetes role bindings.
     #[wire("spec/clusterRbacs")]
     pub rbacs: Vec<RbacOptions>,
-    /// When backups are made by themselves, and what they hold.
+    /// The schedule and content of the workspace's backups.
     #[wire("spec/policies/backupPolicy")]
     pub backup_policy: Option<WorkspaceBackupPolicy>,
-    /// The CPU cores that all namespaces together may use. By default there is no limit.
+    /// Maximum number of CPU cores for all namespaces combined. Default: no limit.
     #[wire("spec/quota/resourceAllocation/cpuCores")]
     pub cpu_cores: Option<f64>,
-    /// The memory that all namespaces together may use, in MiB. By default there is no limit.
+    /// Maximum memory for all namespaces combined, in MiB. Default: no limit.
     #[wire("spec/quota/resourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
-    /// The GPUs that all namespaces together may use. By default there is no limit.
+    /// Maximum number of GPUs for all namespaces combined. Default: no limit.
     #[wire("spec/quota/resourceAllocation/gpuConfig/limit")]
     pub gpu_limit: Option<i32>,
 }
@@ -251,7 +253,7 @@ pub struct WorkspaceOptions {
 /// A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`.
 #[options]
 pub struct WorkspaceClusterOptions {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     #[of(Cluster)]
     #[wire("clusterUid")]
     pub uid: String,
@@ -263,62 +265,62 @@ pub struct WorkspaceClusterOptions {
 /// A namespace of a workspace. Mirrors `v1WorkspaceClusterNamespace`.
 #[options]
 pub struct WorkspaceNamespaceOptions {
-    /// The name, or a pattern.
+    /// The namespace name, or a regular expression if `is_regex` is set.
     pub name: String,
     /// Whether the name is a regular expression.
     #[wire("isRegex")]
     pub is_regex: bool,
-    /// The images that it may not run, e.g. `nginx:latest`.
+    /// The container images that are not allowed in the namespace, such as `nginx:latest`.
     #[wire("image/blackListedImages")]
     pub denied_images: Vec<String>,
-    /// The most CPU cores on each cluster.
+    /// Maximum number of CPU cores on each cluster.
     #[wire("namespaceResourceAllocation/defaultResourceAllocation/cpuCores")]
     pub cpu_cores: Option<f64>,
-    /// The most memory on each cluster, in MiB.
+    /// Maximum memory on each cluster, in MiB.
     #[wire("namespaceResourceAllocation/defaultResourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
-    /// The most GPUs on each cluster.
+    /// Maximum number of GPUs on each cluster.
     #[wire("namespaceResourceAllocation/defaultResourceAllocation/gpuConfig/limit")]
     pub gpu_limit: Option<i32>,
-    /// Clusters that have limits of their own.
+    /// The quotas for specific clusters, which override the defaults.
     #[wire("namespaceResourceAllocation/clusterResourceAllocations")]
     pub clusters: Vec<WorkspaceClusterLimits>,
 }
 
-/// What a namespace may use on one cluster. Mirrors `v1ClusterResourceAllocation`.
+/// The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`.
 #[options]
 pub struct WorkspaceClusterLimits {
-    /// The cluster's uid.
+    /// The UID of the cluster.
     #[of(Cluster)]
     #[wire("clusterUid")]
     pub uid: String,
-    /// The most CPU cores.
+    /// Maximum number of CPU cores.
     #[wire("resourceAllocation/cpuCores")]
     pub cpu_cores: Option<f64>,
-    /// The most memory, in MiB.
+    /// Maximum memory, in MiB.
     #[wire("resourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
-    /// The most GPUs.
+    /// Maximum number of GPUs.
     #[wire("resourceAllocation/gpuConfig/limit")]
     pub gpu_limit: Option<i32>,
 }
 
-/// Clusters, namespaces and limits of a workspace. Mirrors `v1WorkspaceClusterNamespacesEntity`.
+/// The desired clusters, namespaces and quotas of a workspace. Mirrors `v1WorkspaceClusterNamespacesEntity`.
 #[options(finish = whole_lists)]
 pub struct UpdateWorkspace {
-    /// The clusters; none removes all.
+    /// The complete list of clusters. An empty list removes all clusters from the workspace.
     #[wire("clusterRefs")]
     pub clusters: Vec<WorkspaceClusterOptions>,
-    /// The namespaces; none removes all.
+    /// The complete list of namespaces. An empty list removes all namespaces from the workspace.
     #[wire("clusterNamespaces")]
     pub namespaces: Vec<WorkspaceNamespaceOptions>,
-    /// The CPU cores that all namespaces together may use. By default there is no limit.
+    /// Maximum number of CPU cores for all namespaces combined. Default: no limit.
     #[wire("quota/resourceAllocation/cpuCores")]
     pub cpu_cores: Option<f64>,
-    /// The memory that all namespaces together may use, in MiB. By default there is no limit.
+    /// Maximum memory for all namespaces combined, in MiB. Default: no limit.
     #[wire("quota/resourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
-    /// The GPUs that all namespaces together may use. By default there is no limit.
+    /// Maximum number of GPUs for all namespaces combined. Default: no limit.
     #[wire("quota/resourceAllocation/gpuConfig/limit")]
     pub gpu_limit: Option<i32>,
 }
@@ -331,19 +333,19 @@ fn whole_lists(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<
     Ok(())
 }
 
-/// Workspaces of a project.
+/// Manages the workspaces of a project.
 #[calls(workspaces, noun = "workspace")]
 impl Workspaces {
-    /// All of them.
+    /// Lists all workspaces.
     ///
-    /// Mirrors `GET /v1/dashboard/workspaces`.
+    /// Calls `GET /v1/dashboard/workspaces`.
     #[get("/v1/dashboard/workspaces")]
     pub async fn list(&self) -> Result<List<WorkspaceSummary>, Error>;
 
-    /// The one with exactly this name.
+    /// Finds a workspace by exact name.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if there is none that this key may see.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if your API key cannot see a workspace with this name.
     pub async fn find(&self, name: &str) -> Result<Workspace, Error> {
         let found = self.list().await?.complete()?;
         let mut found = found.iter().map(|workspace| &workspace.metadata);
@@ -351,21 +353,21 @@ impl Workspaces {
         self.get(&named(found, "workspace", name)?.uid).await
     }
 
-    /// One workspace.
+    /// Gets a workspace.
     ///
-    /// Mirrors `GET /v1/workspaces/{uid}`.
+    /// Calls `GET /v1/workspaces/{uid}`.
     #[get("/v1/workspaces/{uid}")]
     pub async fn get(&self, #[of(Workspace)] uid: &str) -> Result<Workspace, Error>;
 
-    /// Creates a workspace and returns its uid.
+    /// Creates a workspace and returns its UID.
     ///
-    /// Mirrors `POST /v1/workspaces`.
+    /// Calls `POST /v1/workspaces`.
     #[post("/v1/workspaces", answer = "uid")]
     pub async fn create(&self, options: &WorkspaceOptions) -> Result<String, Error>;
 
-    /// Replaces a workspace's clusters, namespaces and limits.
+    /// Replaces a workspace's clusters, namespaces and quotas.
     ///
-    /// Mirrors `PUT /v1/workspaces/{uid}/clusterNamespaces`.
+    /// Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
     #[put("/v1/workspaces/{uid}/clusterNamespaces")]
     pub async fn update(
         &self,
@@ -375,7 +377,7 @@ impl Workspaces {
 
     /// Replaces a workspace's name, labels and annotations.
     ///
-    /// Mirrors `PUT /v1/workspaces/{uid}/meta`.
+    /// Calls `PUT /v1/workspaces/{uid}/meta`.
     #[put("/v1/workspaces/{uid}/meta")]
     pub async fn update_metadata(
         &self,
@@ -383,15 +385,15 @@ impl Workspaces {
         options: &MetadataOptions,
     ) -> Result<(), Error>;
 
-    /// Deletes a workspace. Its namespaces stay on the clusters.
+    /// Deletes a workspace. Its namespaces are kept on the clusters.
     ///
-    /// Mirrors `DELETE /v1/workspaces/{uid}`.
+    /// Calls `DELETE /v1/workspaces/{uid}`.
     #[delete("/v1/workspaces/{uid}")]
     pub async fn delete(&self, #[of(Workspace)] uid: &str) -> Result<(), Error>;
 
-    /// Adds role bindings to all clusters of a workspace and returns their uid.
+    /// Adds role bindings to all clusters of a workspace and returns their UID.
     ///
-    /// Mirrors `POST /v1/workspaces/{uid}/clusterRbacs`.
+    /// Calls `POST /v1/workspaces/{uid}/clusterRbacs`.
     #[post("/v1/workspaces/{uid}/clusterRbacs", answer = "uid")]
     pub async fn create_rbac(
         &self,
@@ -399,9 +401,9 @@ impl Workspaces {
         options: &RbacOptions,
     ) -> Result<String, Error>;
 
-    /// Replaces role bindings.
+    /// Replaces a set of role bindings in a workspace.
     ///
-    /// Mirrors `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+    /// Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
     #[put("/v1/workspaces/{uid}/clusterRbacs/{rbac}")]
     pub async fn update_rbac(
         &self,
@@ -410,9 +412,9 @@ impl Workspaces {
         options: &RbacOptions,
     ) -> Result<(), Error>;
 
-    /// Deletes role bindings.
+    /// Deletes a set of role bindings from a workspace.
     ///
-    /// Mirrors `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+    /// Calls `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
     #[delete("/v1/workspaces/{uid}/clusterRbacs/{rbac}")]
     pub async fn delete_rbac(
         &self,

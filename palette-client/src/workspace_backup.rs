@@ -1,4 +1,4 @@
-//! Backups of a workspace: its namespaces on all of its clusters.
+//! Workspace backups, which cover the workspace's namespaces on all of its clusters.
 
 use jiff::Timestamp;
 use sdk_transport::{
@@ -13,134 +13,135 @@ use crate::{
     feature::{is_none, optional},
 };
 
-/// The backups of a workspace. Mirrors `v1WorkspaceBackup`.
+/// The backup schedule and backup history of a workspace. Mirrors `v1WorkspaceBackup`.
 #[model]
 pub struct WorkspaceBackups {
-    /// Name and uid.
+    /// The backup configuration's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// When backups are made by themselves.
+    /// The backup schedule.
     pub spec: WorkspaceBackupsSpec,
-    /// The backups that there are.
+    /// The existing backups.
     pub status: WorkspaceBackupsStatus,
 }
 
-/// When backups of a workspace are made by themselves. Mirrors `v1WorkspaceBackupSpec`.
+/// The backup schedule of a workspace. Mirrors `v1WorkspaceBackupSpec`.
 #[model]
 pub struct WorkspaceBackupsSpec {
-    /// When, and what they hold.
+    /// The schedule, content and clusters of the backups.
     pub config: Option<WorkspaceBackupConfig>,
-    /// The workspace's uid.
+    /// The UID of the workspace.
     pub workspace_uid: String,
 }
 
-/// Which clusters of a workspace are backed up, and how. Mirrors `v1WorkspaceBackupConfig`.
+/// The backup settings of a workspace and the clusters that they apply to. Mirrors `v1WorkspaceBackupConfig`.
 #[model]
 pub struct WorkspaceBackupConfig {
-    /// When, and what the backups hold.
+    /// The schedule and content of the backups.
     #[wire("backupConfig")]
     pub backup: Option<BackupConfig>,
-    /// The clusters' uids.
+    /// The UIDs of the clusters to back up.
     pub cluster_uids: Vec<String>,
-    /// Whether all clusters are meant.
+    /// Whether to back up all clusters in the workspace.
     pub include_all_clusters: bool,
 }
 
-/// The backups of a workspace that there are. Mirrors `v1WorkspaceBackupStatus`.
+/// The backup history of a workspace. Mirrors `v1WorkspaceBackupStatus`.
 #[model]
 pub struct WorkspaceBackupsStatus {
-    /// Each request for backups.
+    /// The backup requests and their results.
     #[wire("workspaceBackupStatuses")]
     pub requests: Vec<WorkspaceBackupRequest>,
 }
 
-/// A request for backups of a workspace. Mirrors `v1WorkspaceBackupStatusMeta`.
+/// A request to back up a workspace. Mirrors `v1WorkspaceBackupStatusMeta`.
 #[model]
 pub struct WorkspaceBackupRequest {
-    /// Who asked for it.
+    /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// The uid.
+    /// The UID of the workspace backup request.
     #[wire("requestUid")]
     pub uid: String,
-    /// What came of it.
+    /// The result of the backup request.
     #[wire("workspaceBackupConfig")]
     pub result: Option<WorkspaceBackupResult>,
 }
 
-/// What came of a request for backups of a workspace. Mirrors `v1WorkspaceClusterBackupConfig`.
+/// The result of a request to back up a workspace. Mirrors `v1WorkspaceClusterBackupConfig`.
 #[model]
 pub struct WorkspaceBackupResult {
     /// The backup's name.
     #[wire("backupName")]
     pub name: String,
-    /// Where it is.
+    /// The current status of the backup.
     #[wire("backupState")]
     pub status: Option<WorkspaceBackupState>,
-    /// When it was made.
+    /// When the backup was taken.
     #[wire("backupTime")]
     pub time: Option<Timestamp>,
     /// The backup of each cluster.
     #[wire("clusterBackupRefs")]
     pub clusters: Vec<WorkspaceClusterBackup>,
-    /// What it holds.
+    /// What the backup includes.
     #[wire("config")]
     pub content: Option<WorkspaceBackupContent>,
-    /// When it was asked for.
+    /// When the backup was requested.
     pub request_time: Option<Timestamp>,
 }
 
-/// Where a backup of a workspace is. Mirrors `v1WorkspaceBackupState`.
+/// The state of a workspace backup. Mirrors `v1WorkspaceBackupState`.
 #[model]
 pub struct WorkspaceBackupState {
-    /// Where its deletion is; a free word.
+    /// The state of the backup's deletion, as a free-form string from Palette.
     pub delete_state: String,
-    /// Where it is; a free word.
+    /// The state of the backup, as a free-form string from Palette.
     pub state: String,
 }
 
 /// The backup of one cluster of a workspace. Mirrors `v1WorkspaceClusterBackupResponse`.
 #[model]
 pub struct WorkspaceClusterBackup {
-    /// The backup.
+    /// The cluster's backup.
     #[wire("backupStatusMeta")]
     pub backup: Option<Backup>,
-    /// The backup's uid.
+    /// The UID of the backup.
     pub backup_uid: String,
     /// The cluster's name.
     pub cluster_name: String,
-    /// The cluster's uid.
+    /// The UID of the cluster.
     pub cluster_uid: String,
 }
 
-/// What a backup of a workspace holds. Mirrors `v1WorkspaceBackupStatusConfig`.
+/// The content and retention of a workspace backup. Mirrors `v1WorkspaceBackupStatusConfig`.
 #[model]
 pub struct WorkspaceBackupContent {
     /// The backup's name.
     #[wire("backupName")]
     pub name: String,
-    /// How long it is kept, in hours.
+    /// The retention period of the backup, in hours.
     #[wire("durationInHours")]
     pub keep_hours: f64,
-    /// Whether disks are included.
+    /// Whether the backup includes persistent volumes.
     pub include_all_disks: bool,
-    /// Which cluster-wide resources are included.
+    /// Which cluster-scoped resources the backup includes.
     pub include_cluster_resource_mode: Option<ClusterResourceMode>,
-    /// Whether cluster-wide resources are included; older versions say so.
+    /// Whether the backup includes cluster-scoped resources. Older Palette versions use this instead of
+    /// `include_cluster_resource_mode`.
     pub include_cluster_resources: bool,
-    /// The namespaces.
+    /// The namespaces that the backup includes.
     pub namespaces: Vec<String>,
 }
 
-/// When and what to back up of a workspace. Mirrors `v1WorkspaceBackupConfigEntity`.
+/// The schedule, content and clusters of a workspace's backups. Mirrors `v1WorkspaceBackupConfigEntity`.
 #[options(finish = all_unless_named)]
 pub struct WorkspaceBackupPolicy {
-    /// When, and what the backups hold.
+    /// The schedule and content of the backups.
     #[wire("backupConfig")]
     pub backup: BackupPolicy,
-    /// The clusters' uids.
+    /// The UIDs of the clusters to back up.
     #[of(Cluster)]
     #[wire("clusterUids")]
     pub clusters: Vec<String>,
-    /// Whether all clusters of the workspace are meant. By default they are if none is named.
+    /// Whether to back up all clusters in the workspace. Default: true if `clusters` is empty.
     #[wire("includeAllClusters")]
     pub all_clusters: Option<bool>,
 }
@@ -153,10 +154,7 @@ fn all_unless_named(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Re
 
 #[calls(noun = "workspace", part = "backup")]
 impl Workspaces {
-    /// The backups of a workspace, and when they are made by themselves; nothing if there never was one.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Gets a workspace's backup schedule and backups. Returns `None` if the workspace has never had a backup.
     pub async fn backups(
         &self,
         #[of(Workspace)] uid: &str,
@@ -167,10 +165,7 @@ impl Workspaces {
     #[get("/v1/workspaces/{uid}/backup", called = "backups")]
     async fn backups_of(&self, uid: &str) -> Result<WorkspaceBackups, Error>;
 
-    /// Says when backups of a workspace are made by themselves, and what they hold.
-    ///
-    /// # Errors
-    /// As any call.
+    /// Sets the schedule and content of a workspace's backups.
     pub async fn set_backup_policy(
         &self,
         #[of(Workspace)] uid: &str,

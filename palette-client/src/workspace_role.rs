@@ -7,63 +7,63 @@ use sdk_transport::{
 
 use crate::{Reference, Team, Teams, UserAccount, Users, Workspace, feature::whole_list};
 
-/// The workspaces of a project with somebody's roles. Mirrors `v1ProjectsWorkspaces`.
+/// The workspace roles of a user or team in one project. Mirrors `v1ProjectsWorkspaces`.
 #[model(key = "uid", names(crate::Project))]
 pub struct ProjectWorkspaceRoles {
     /// The project's name.
     pub name: String,
-    /// The project's uid.
+    /// The UID of the project.
     pub uid: String,
-    /// The workspaces.
+    /// The workspaces in the project, with the roles in each.
     pub workspaces: Vec<WorkspaceRoles>,
 }
 
-/// The roles that somebody has in a workspace. Mirrors `v1WorkspacesRoles`.
+/// The roles of a user or team in one workspace. Mirrors `v1WorkspacesRoles`.
 #[model(key = "uid", names(Workspace))]
 pub struct WorkspaceRoles {
-    /// The roles that come from teams.
+    /// The roles that are inherited from teams.
     pub inherited_roles: Vec<Reference>,
     /// The workspace's name.
     pub name: String,
-    /// The roles.
+    /// The assigned roles.
     pub roles: Vec<Reference>,
-    /// The workspace's uid.
+    /// The UID of the workspace.
     pub uid: String,
 }
 
 whole_list!(workspaces);
 
-/// The roles that somebody is to have in workspaces. Mirrors `v1WorkspacesRolesPatch`.
+/// The desired workspace roles of a user or team. Mirrors `v1WorkspacesRolesPatch`.
 #[options(finish = workspaces)]
 pub struct WorkspaceRolesOptions {
-    /// The workspaces; none takes all roles away.
+    /// The complete list of workspaces and roles. An empty list removes all workspace roles.
     pub workspaces: Vec<RolesInWorkspace>,
 }
 
-/// The roles that somebody is to have in a workspace. Mirrors `v1WorkspaceRolesPatch`.
+/// The desired roles of a user or team in one workspace. Mirrors `v1WorkspaceRolesPatch`.
 #[options]
 pub struct RolesInWorkspace {
-    /// The workspace's uid.
+    /// The UID of the workspace.
     #[of(Workspace)]
     pub uid: String,
-    /// The roles' uids.
+    /// The UIDs of the roles.
     pub roles: Vec<String>,
 }
 
 #[calls(noun = "user", part = "workspace_role")]
 impl Users {
-    /// The roles in each workspace, by project.
+    /// Lists the user's roles in each workspace, grouped by project.
     ///
-    /// Mirrors `GET /v1/workspaces/users/{userUid}/roles`.
+    /// Calls `GET /v1/workspaces/users/{userUid}/roles`.
     #[get("/v1/workspaces/users/{uid}/roles", tenant, answer = "projects")]
     pub async fn workspace_roles(
         &self,
         #[of(UserAccount)] uid: &str,
     ) -> Result<Vec<ProjectWorkspaceRoles>, Error>;
 
-    /// Makes these the only roles in workspaces.
+    /// Replaces all of the user's workspace roles.
     ///
-    /// Mirrors `PUT /v1/workspaces/users/{userUid}/roles`.
+    /// Calls `PUT /v1/workspaces/users/{userUid}/roles`.
     #[put("/v1/workspaces/users/{uid}/roles", tenant)]
     pub async fn replace_workspace_roles(
         &self,
@@ -74,18 +74,18 @@ impl Users {
 
 #[calls(noun = "team", part = "workspace_role")]
 impl Teams {
-    /// The roles in each workspace, by project.
+    /// Lists the team's roles in each workspace, grouped by project.
     ///
-    /// Mirrors `GET /v1/workspaces/teams/{teamUid}/roles`.
+    /// Calls `GET /v1/workspaces/teams/{teamUid}/roles`.
     #[get("/v1/workspaces/teams/{uid}/roles", tenant, answer = "projects")]
     pub async fn workspace_roles(
         &self,
         #[of(Team)] uid: &str,
     ) -> Result<Vec<ProjectWorkspaceRoles>, Error>;
 
-    /// Makes these the only roles in workspaces.
+    /// Replaces all of the team's workspace roles.
     ///
-    /// Mirrors `PUT /v1/workspaces/teams/{teamUid}/roles`.
+    /// Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
     #[put("/v1/workspaces/teams/{uid}/roles", tenant)]
     pub async fn replace_workspace_roles(
         &self,

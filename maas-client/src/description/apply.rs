@@ -1,4 +1,4 @@
-//! Showing what differs on one machine, and carrying it out.
+//! Plans and applies a machine description on one machine.
 
 use sdk_transport::{
     Error, ErrorKind,
@@ -226,15 +226,17 @@ fn also(error: Error, what: &str, is_first: bool) -> Error {
 
 #[calls(noun = "machine", part = "description")]
 impl MachineHandle {
-    /// What is not as the description says, with the steps that [`MachineHandle::apply`] takes. Nothing is changed.
+    /// Compares the machine with a description, without changing anything. Returns the differences, with the steps that
+    /// [`MachineHandle::apply`] would run.
     ///
-    /// A deployment clears the beginning of every disk that MAAS knows, described or not: differences of devices name them in
-    /// `wiped_disks`. Disks that the description finds by their name alone stand in `found_by_name`, with what to write instead.
+    /// Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
+    /// differences list those disks in `wiped_disks`. They also list, in `found_by_name`, the disks that are matched
+    /// only by name, with a stable identifier to use instead.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) if the description does not fit the machine, if MAAS would refuse it, or if
-    /// something would be lost that it does not mention; [`StateConflict`](ErrorKind::StateConflict) if disks or interfaces
-    /// differ that cannot be changed in the machine's status.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if the description does not match the hardware, MAAS would reject it,
+    /// or it would destroy something that it does not mention. [`StateConflict`](ErrorKind::StateConflict) if disks or
+    /// interfaces differ but cannot be changed in the machine's current status.
     pub async fn plan(&self, description: &MachineDescription) -> Result<Vec<Difference>, Error> {
         let differences = self.differences(description).await?;
         let found_by_name = differences.iter().flat_map(|it| &it.found_by_name);
@@ -242,16 +244,20 @@ impl MachineHandle {
         Ok(differences)
     }
 
-    /// Makes the machine what the description says, and answers what was done: nothing, if it was so already. It takes the steps
-    /// that [`MachineHandle::plan`] shows. Disks can be changed while it is Ready, filesystems and interfaces also while it is
-    /// Allocated. Needs an administrator.
+    /// Configures the machine to match a description. Requires admin permissions.
     ///
-    /// The machine is read again before each step. Where another program has changed it meanwhile, the rest is planned anew.
+    /// Runs the steps that [`MachineHandle::plan`] shows and returns them. The list is empty if the machine is up to
+    /// date. Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed while
+    /// it is Allocated.
+    ///
+    /// The machine is read again before each step. If another process has changed it, the remaining steps are
+    /// replanned.
     ///
     /// # Errors
-    /// As [`MachineHandle::plan`], before anything is changed, and those of the single steps. If a step fails, what was changed
-    /// is put back, except where another program has changed the same disks, interfaces or settings since; `done`, `put_back` and
-    /// `different` in the error's details say what was done and what is different now.
+    /// The errors of [`MachineHandle::plan`], before anything is changed, or the error of a failed step. If a step
+    /// fails, earlier changes are rolled back, except on disks, interfaces or settings that another process has since
+    /// changed. In the error details, `done`, `put_back` and `different` show what was applied, what was rolled back
+    /// and what still differs.
     pub async fn apply(&self, description: &MachineDescription) -> Result<Vec<String>, Error> {
         let mut steps = Vec::new();
         let ended = self.converge(description, &mut steps).await;
@@ -259,12 +265,13 @@ impl MachineHandle {
         Ok(steps)
     }
 
-    /// The machine as it is, as a description that [`MachineHandle::apply`] takes, with names, tags and networks rather than
-    /// numbers. It is complete, and says so with `only`. Power parameters are left out, as they are secret. Without `hostname` it
-    /// fits other machines of the kind.
+    /// Exports the machine's configuration as a description that [`MachineHandle::apply`] accepts.
+    ///
+    /// The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power parameters
+    /// are omitted because they are secret. Remove `hostname` to apply it to other machines with the same hardware.
     ///
     /// # Errors
-    /// As [`MachineHandle::get`].
+    /// The same errors as [`MachineHandle::get`].
     pub async fn describe(&self) -> Result<Map<String, Value>, Error> {
         let description = self.description().await?;
         match description.give() {
@@ -280,10 +287,10 @@ impl MachineHandle {
         }
     }
 
-    /// The same with Rust's types.
+    /// Like [`MachineHandle::describe`], but returns a typed [`MachineDescription`].
     ///
     /// # Errors
-    /// As [`MachineHandle::get`].
+    /// The same errors as [`MachineHandle::get`].
     #[rust_only]
     pub async fn description(&self) -> Result<MachineDescription, Error> {
         let snapshot = Snapshot::whole(&self.client, &self.system_id).await?;

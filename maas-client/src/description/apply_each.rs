@@ -1,4 +1,4 @@
-//! The same description for many machines.
+//! Plans and applies one machine description on many machines.
 
 use futures_util::future::join_all;
 use sdk_transport::{
@@ -10,33 +10,33 @@ use serde_json::Map;
 use super::{Difference, MachineDescription, describes_network, describes_storage};
 use crate::{Machine, MachineFilter, Machines};
 
-/// What was done to one machine.
+/// The result of applying a description to one machine.
 #[model(key = "system_id")]
 pub struct Applied {
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The machine's name.
+    /// The hostname of the machine.
     pub hostname: String,
-    /// What was done, in order; nothing if it was as it should be.
+    /// The steps that were run, in order. Empty if the machine was up to date.
     pub steps: Vec<String>,
-    /// The error's code, if it ended with one.
+    /// The error code, if applying the description failed.
     pub code: Option<String>,
-    /// What went wrong, in words.
+    /// The error message, if the operation failed for this machine.
     pub message: Option<String>,
 }
 
-/// What would be done to one machine.
+/// The changes that applying a description would make to one machine.
 #[model(key = "system_id")]
 pub struct Planned {
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The machine's name.
+    /// The hostname of the machine.
     pub hostname: String,
-    /// What is not as described; nothing if it is as it should be.
+    /// The differences from the description. Empty if the machine is up to date.
     pub differences: Vec<Difference>,
-    /// The error's code, if the description would be refused for this machine.
+    /// The error code, if the description cannot be applied to this machine.
     pub code: Option<String>,
-    /// Why it would be refused, in words.
+    /// The error message, if the description cannot be applied to this machine.
     pub message: Option<String>,
 }
 
@@ -75,10 +75,10 @@ fn check_condition(
 
 #[calls(noun = "machine", part = "apply_each")]
 impl Machines {
-    /// What [`Machines::apply_each`] would do with these arguments. Nothing is changed.
+    /// Previews the changes that [`Machines::apply_each`] would make. Does not change anything.
     ///
     /// # Errors
-    /// Those of [`Machines::list`]; why the description would be refused for one machine stands in its own answer.
+    /// The same errors as [`Machines::list`]. An error for a single machine is reported in that machine's result.
     pub async fn plan_each(
         &self,
         machines: &MachineFilter,
@@ -105,13 +105,14 @@ impl Machines {
         Ok(join_all(found.into_iter().map(one)).await)
     }
 
-    /// Makes all machines that the filter lets through what the description says, each for itself. Without any condition these
-    /// are all machines of the region: that will do for names, places and tags, but not for disks, interfaces or anything that
-    /// goes.
+    /// Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
+    ///
+    /// An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not for
+    /// a description that changes disks or interfaces or removes anything.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) without a condition where one is needed; those of
-    /// [`Machines::list`]; what goes wrong with one machine stands in its own answer.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the description requires a filter and the filter is empty,
+    /// or the errors of [`Machines::list`]. An error for a single machine is reported in that machine's result.
     pub async fn apply_each(
         &self,
         machines: &MachineFilter,

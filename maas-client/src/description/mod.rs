@@ -1,4 +1,4 @@
-//! A machine as it should be. What differs is shown as steps, and the same steps are carried out.
+//! Declarative machine configuration: describe the desired state, preview the steps, and apply them.
 
 mod apply;
 mod apply_each;
@@ -21,238 +21,254 @@ use crate::{
     Subnet, Vlan, Zone, interface::mac_address,
 };
 
-/// A filesystem and where it is mounted. Of one that is there already, what is not said stays; empty text takes it away.
+/// The desired filesystem and mount point. For an existing filesystem, omitted fields keep their values and an empty
+/// string clears a field.
 #[options]
 pub struct FilesystemDescription {
-    /// Its type, e.g. `ext4`, `xfs`, `fat32`, `swap`.
+    /// The filesystem type, such as `ext4`, `xfs`, `fat32` or `swap`.
     pub fstype: String,
-    /// The label.
+    /// The filesystem label.
     pub label: Option<String>,
-    /// Where it is mounted.
+    /// The mount point.
     pub mount_point: Option<String>,
-    /// Options of the mount.
+    /// The mount options, as in `/etc/fstab`.
     pub mount_options: Option<String>,
 }
 
-/// A partition. Others refer to the first one of the disk `root` as `root-part1`.
+/// The desired state of a partition. Refer to the first partition of the disk `root` as `root-part1`.
 #[options]
 pub struct PartitionDescription {
-    /// The size, in bytes; all that is left of the disk if none is given.
+    /// The partition size, in bytes. Default: the remaining space on the disk.
     pub size: Option<u64>,
-    /// Whether it carries the boot flag.
+    /// Whether the partition has the boot flag.
     pub bootable: bool,
-    /// What is on it. If nothing is said, it keeps what it has.
+    /// The filesystem on the partition. If omitted, the existing filesystem is kept.
     pub filesystem: Option<FilesystemDescription>,
 }
 
-/// A disk. Without any condition it is the one of this name, which may be another one after the next commissioning; with some,
-/// the first that meets them and is not taken. Without `partitions` and `filesystem` it keeps what it has.
+/// The desired state of a disk, and the selectors that identify it.
+///
+/// With selectors such as `serial` or `min_size`, the first matching disk that no other entry uses is chosen. Without
+/// selectors, the disk is matched by `name`, which can change at the next commissioning. If both `partitions` and
+/// `filesystem` are omitted, the disk keeps its layout.
 #[options]
 pub struct DiskDescription {
-    /// The name by which others refer to it.
+    /// The name that other entries in the description use to refer to this disk.
     pub name: String,
-    /// What tells it from the machine's other disks, as `describe` writes it. On a machine that has none of the disks that are
-    /// described so, it says nothing.
+    /// The stable disk identity that `describe` writes. Ignored on a machine that has none of the disks identified this
+    /// way.
     pub identity: Option<String>,
-    /// Its model.
+    /// Matches a disk of this model.
     pub model: Option<String>,
-    /// Its serial number. Only one disk may have it.
+    /// Matches the disk with this serial number. Exactly one disk must have it.
     pub serial: Option<String>,
-    /// Its lasting path or the name there, such as `/dev/disk/by-id/wwn-0x5000c5003d66`. Only one disk may have it.
+    /// Matches the disk with this persistent path, such as `/dev/disk/by-id/wwn-0x5000c5003d66`, or with this file name
+    /// in that directory. Exactly one disk must have it.
     pub id_path: Option<String>,
-    /// At least this size, in bytes.
+    /// Minimum disk size, in bytes.
     pub min_size: Option<u64>,
-    /// At most this size, in bytes.
+    /// Maximum disk size, in bytes.
     pub max_size: Option<u64>,
-    /// All of these tags, e.g. `ssd`.
+    /// Tags that the disk must have, such as `ssd`. All must match.
     pub tags: Vec<String>,
-    /// Whether the machine boots from it.
+    /// Whether this is the boot disk.
     pub boot: bool,
-    /// Its partitions, in order, from the first one. Further ones stay; where they cannot, the description is refused.
+    /// The disk's partitions, in order from the first. Additional existing partitions are kept. If they cannot be kept,
+    /// the description is rejected.
     pub partitions: Vec<PartitionDescription>,
-    /// What is on the whole disk, if it has no partitions.
+    /// The filesystem on the whole disk, if it has no partitions.
     pub filesystem: Option<FilesystemDescription>,
 }
 
-/// A software RAID.
+/// The desired state of a software RAID.
 #[options]
 pub struct RaidDescription {
-    /// The name, e.g. `md0`.
+    /// The name of the RAID, such as `md0`.
     pub name: String,
-    /// How it spreads its data.
+    /// The RAID level.
     pub level: RaidLevel,
-    /// What it is made of: names of disks and partitions.
+    /// The names of the member disks and partitions.
     pub devices: Vec<String>,
-    /// What stands by.
+    /// The names of the spare disks and partitions.
     pub spare_devices: Vec<String>,
-    /// What is on it.
+    /// The filesystem on the RAID.
     pub filesystem: Option<FilesystemDescription>,
 }
 
-/// A logical volume. Others refer to the volume `root` of the group `vg0` as `vg0-root`.
+/// The desired state of an LVM logical volume. Refer to the volume `root` in the group `vg0` as `vg0-root`.
 #[options]
 pub struct VolumeDescription {
-    /// The name.
+    /// The name of the logical volume.
     pub name: String,
-    /// The size, in bytes; all that is left of the group if none is given.
+    /// The volume size, in bytes. Default: the remaining space in the volume group.
     pub size: Option<u64>,
-    /// What is on it.
+    /// The filesystem on the logical volume.
     pub filesystem: Option<FilesystemDescription>,
 }
 
-/// An LVM volume group.
+/// The desired state of an LVM volume group.
 #[options]
 pub struct VolumeGroupDescription {
-    /// The name.
+    /// The name of the volume group.
     pub name: String,
-    /// What it is made of: names of disks, partitions and RAIDs.
+    /// The names of the disks, partitions and RAIDs to use as physical volumes.
     pub devices: Vec<String>,
-    /// Its volumes.
+    /// The logical volumes in the group.
     pub volumes: Vec<VolumeDescription>,
 }
 
-/// A slow device behind a fast one.
+/// The desired state of a bcache: a slow backing device cached by a fast device.
 #[options]
 pub struct BcacheDescription {
-    /// The name, e.g. `bcache0`.
+    /// The name of the bcache, such as `bcache0`.
     pub name: String,
-    /// The slow device, by name.
+    /// The name of the backing device (the slow device).
     pub backing_device: String,
-    /// The fast device, by name; several may share it.
+    /// The name of the cache device (the fast device). Several bcaches can share it.
     pub cache_device: String,
-    /// What it does with what is written.
+    /// The bcache write policy: `writeback`, `writethrough` or `writearound`.
     pub cache_mode: Option<CacheMode>,
-    /// What is on it.
+    /// The filesystem on the bcache.
     pub filesystem: Option<FilesystemDescription>,
 }
 
-/// How an interface gets an address.
+/// The desired IP configuration of an interface on one subnet.
 #[options]
 pub struct LinkDescription {
-    /// How the address is got.
+    /// How the IP address is assigned.
     pub mode: LinkMode,
-    /// The subnet, by number, network or name.
+    /// The ID, CIDR or name of the subnet.
     #[of(Subnet)]
     pub subnet: Option<String>,
-    /// The address, if it is a fixed one.
+    /// The IP address, for a static link.
     pub ip_address: Option<String>,
 }
 
-/// A card. Without any condition it is the one of this name; with some, the first that meets them and is not taken.
+/// The desired state of a physical network interface, and the selectors that identify it.
+///
+/// With selectors such as `mac_address`, the first matching interface that no other entry uses is chosen. Without
+/// selectors, the interface is matched by `name`.
 #[options]
 pub struct InterfaceDescription {
-    /// The name by which others refer to it.
+    /// The name that other entries in the description use to refer to this interface.
     pub name: String,
-    /// Its MAC address.
+    /// Matches the interface with this MAC address.
     #[spelt(mac_address)]
     pub mac_address: Option<String>,
-    /// At least so fast a connection, in Mbit/s.
+    /// Minimum link speed, in Mbit/s.
     pub min_link_speed: Option<u32>,
-    /// Its VLAN, by its tag on the wire or by its number in MAAS. Default: that of its first subnet.
+    /// The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// All its addresses. An empty list changes nothing; one link with the mode `link_up` leaves it without any.
+    /// The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
+    /// one link with the mode `link_up`.
     pub links: Option<Vec<LinkDescription>>,
 }
 
-/// Several cards as one.
+/// The desired state of a network bond.
 #[options]
 pub struct BondDescription {
-    /// The name, e.g. `bond0`.
+    /// The name of the bond, such as `bond0`.
     pub name: String,
-    /// Its cards, by name.
+    /// The names of the member interfaces.
     pub parents: Vec<String>,
-    /// How it uses them.
+    /// The bonding mode.
     pub mode: Option<BondMode>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// Its addresses.
+    /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
 }
 
-/// A tagged VLAN on another interface. Others refer to it as MAAS names it, e.g. `bond0.10`.
+/// The desired state of a tagged VLAN interface. Refer to it by the name that MAAS assigns, such as `bond0.10`.
 #[options]
 pub struct VlanDescription {
-    /// The interface below, by name.
+    /// The name of the parent interface.
     pub parent: String,
-    /// The VLAN, by its tag on the wire or by its number in MAAS.
+    /// The VLAN, as a VID or a MAAS VLAN ID.
     #[of(Vlan)]
     pub vlan: i64,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// Its addresses.
+    /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
 }
 
-/// A bridge on another interface.
+/// The desired state of a network bridge.
 #[options]
 pub struct BridgeDescription {
-    /// The name, e.g. `br0`.
+    /// The name of the bridge, such as `br0`.
     pub name: String,
-    /// The interface below, by name.
+    /// The name of the parent interface.
     pub parent: String,
-    /// What makes it.
+    /// The bridge type: a standard Linux bridge or Open vSwitch.
     pub kind: Option<BridgeType>,
-    /// The largest packet, in bytes.
+    /// The MTU, in bytes.
     pub mtu: Option<u32>,
-    /// Its addresses.
+    /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
 }
 
-/// A machine as it should be. What is not mentioned stays: disks, interfaces, tags and fields that are left out are not
-/// touched, and an empty list changes nothing. What is to go has to be said, with `remove`, `remove_tags` or `only`.
+/// The desired configuration of a machine: its settings, storage and networking.
+///
+/// Disks, interfaces, tags and fields that you omit are not changed, and an empty list changes nothing. To remove
+/// something, use `remove`, `remove_tags` or `only`.
 #[options]
 pub struct MachineDescription {
-    /// The name without domain.
+    /// The hostname, without the domain.
     pub hostname: Option<String>,
-    /// The DNS domain, by name.
+    /// The name of the DNS domain.
     #[of(Domain)]
     pub domain: Option<String>,
-    /// Free text.
+    /// A description of the machine.
     pub description: Option<String>,
-    /// The availability zone, by name.
+    /// The name of the availability zone.
     #[of(Zone)]
     pub zone: Option<String>,
-    /// The resource pool, by name.
+    /// The name of the resource pool.
     #[of(ResourcePool)]
     pub pool: Option<String>,
-    /// Tags that it has, beside others; those that do not exist are created.
+    /// Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
     pub tags: Option<Vec<String>>,
-    /// Tags that it does not have.
+    /// Tags to remove from the machine.
     pub remove_tags: Vec<String>,
-    /// How it is switched, e.g. `ipmi`.
+    /// The power driver, such as `ipmi`.
     pub power_type: Option<String>,
-    /// The parameters of that.
+    /// The parameters of the power driver, such as the BMC address and credentials.
     pub power_parameters: Option<PowerParameters>,
-    /// The oldest kernel that it may run.
+    /// The minimum kernel version that the machine may run.
     pub min_hwe_kernel: Option<String>,
-    /// Kernel options, which MAAS keeps in a tag of their own.
+    /// Kernel command-line options. They are stored in a dedicated MAAS tag.
     pub kernel_opts: Option<String>,
-    /// The kernel options of its other tags, by tag, for a region that does not have these yet.
+    /// Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not exist in the region
+    /// yet.
     pub tag_kernel_opts: BTreeMap<String, String>,
-    /// Disks.
+    /// The physical disks and their layout.
     pub disks: Option<Vec<DiskDescription>>,
-    /// Software RAIDs.
+    /// The software RAIDs to configure.
     pub raids: Vec<RaidDescription>,
-    /// LVM volume groups.
+    /// The LVM volume groups to configure.
     pub volume_groups: Vec<VolumeGroupDescription>,
-    /// Slow devices behind fast ones.
+    /// The bcache devices to configure.
     pub bcaches: Vec<BcacheDescription>,
-    /// Cards.
+    /// The physical network interfaces.
     pub interfaces: Option<Vec<InterfaceDescription>>,
-    /// Bonds.
+    /// The network bonds to configure.
     pub bonds: Vec<BondDescription>,
-    /// Tagged VLANs.
+    /// The tagged VLAN interfaces to configure.
     pub vlans: Vec<VlanDescription>,
-    /// Bridges.
+    /// The network bridges to configure.
     pub bridges: Vec<BridgeDescription>,
-    /// What goes unless it is described: names of RAIDs, volume groups, volumes, bcaches, bonds, VLANs and bridges. The name of
-    /// a disk stands for everything on it. What is gone already is no error.
+    /// The names of RAIDs, volume groups, logical volumes, bcaches, bonds, VLANs and bridges to remove, unless the
+    /// description also defines them. A disk name removes everything on that disk. Names that no longer exist are
+    /// ignored.
     pub remove: Vec<String>,
-    /// Whether the description is complete where it says something: with `tags` all other tags go, with devices everything else
-    /// on all disks, with interfaces all other bonds, VLANs and bridges, and all addresses that are not named.
+    /// Whether to remove everything that is not listed, in the sections that the description uses.
+    ///
+    /// With `tags`, all other tags are removed. With storage, everything else on all disks is removed. With interfaces,
+    /// all other bonds, VLANs, bridges and IP addresses are removed.
     pub only: bool,
 }
 

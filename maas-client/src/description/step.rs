@@ -1,25 +1,26 @@
-//! The steps from a machine as it is to a machine as it should be: each is one call, and says what it changes.
+//! The steps that bring a machine in line with its description. Each step is one API call.
 
 use sdk_transport::definition::model;
 
 use super::{network, storage};
 use crate::MachineUpdate;
 
-/// Something that is not as it should be.
+/// One difference between a machine and its description.
 #[model(key = "name")]
 pub struct Difference {
-    /// What it is about: a setting, a device or an interface.
+    /// The name of the setting, storage device or interface that differs.
     pub name: String,
-    /// What it is; `None` if it is not there.
+    /// The current value, or `None` if the item does not exist.
     pub present: Option<String>,
-    /// What it should be; `None` if it should not be there.
+    /// The desired value, or `None` if the item should be removed.
     pub wanted: Option<String>,
-    /// What is done about it, in order.
+    /// The steps that resolve the difference, in order.
     pub steps: Vec<String>,
-    /// For devices: the disks whose beginning the next deployment clears, described or not. These are all that MAAS knows.
+    /// For a storage difference, the disks that the next deployment wipes the start of. This includes every disk that
+    /// MAAS knows, even if the description omits it.
     pub wiped_disks: Vec<String>,
-    /// For devices: the disks that the description finds by their name alone, each with what to write instead. The next
-    /// commissioning names disks as the kernel finds them then.
+    /// For a storage difference, the disks that are matched only by name, each with a stable identifier to use instead.
+    /// Disk names can change at the next commissioning.
     pub found_by_name: Vec<String>,
 }
 

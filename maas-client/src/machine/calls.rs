@@ -1,4 +1,4 @@
-//! What can be done with machines.
+//! Machine operations.
 
 use std::collections::BTreeMap;
 
@@ -19,20 +19,36 @@ use super::{
 };
 use crate::{Body, Fields, Zone, api_key::joined, interface::mac_address};
 
-/// Machines.
+/// Lists, allocates, enlists and deploys machines.
+///
+/// These calls select machines or act on several at once. To act on one known machine, use [`MachineHandle`].
+///
+/// ```no_run
+/// # mod palette_maas { pub use maas_client as maas; }
+/// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
+/// use palette_maas::maas::AllocateOptions;
+///
+/// let constraints = AllocateOptions::new().min_cpu(8).zone("az1");
+/// let machine = maas.machines().allocate(&constraints).await?;
+/// println!("allocated {}", machine.hostname);
+/// # Ok(())
+/// # }
+/// ```
 #[calls(machines, noun = "machine")]
 impl Machines {
-    /// The machines that the filter lets through, decoded while they arrive.
+    /// Lists the machines that match the filter. The response is parsed as it streams in.
     ///
-    /// MAAS has no pages here; a machine costs the server some 25 ms and 30 kB, so filter on the server.
+    /// MAAS does not paginate this list, and each machine adds about 25 ms and 30 kB. Use the filter instead of
+    /// filtering the result.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if a zone, pool or tag does not exist. A machine that cannot be read is in
-    /// [`List::unreadable`].
+    /// [`BadRequest`](ErrorKind::BadRequest) if a zone, resource pool or tag does not exist. A machine that cannot be
+    /// parsed is reported in [`List::unreadable`].
     #[get("machines/")]
     pub async fn list(&self, filter: &MachineFilter) -> Result<List<Machine>, Error>;
 
-    /// Like [`Machines::list`], into a type of the caller's choice with only the fields it needs: faster and smaller.
+    /// Like [`Machines::list`], but deserializes each machine into your own type. Reading only the fields you need is
+    /// faster and uses less memory.
     ///
     /// ```no_run
     /// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
@@ -47,7 +63,7 @@ impl Machines {
     /// ```
     ///
     /// # Errors
-    /// As [`Machines::list`].
+    /// The same errors as [`Machines::list`].
     #[rust_only]
     #[get("machines/", called = "list")]
     pub async fn list_as<T: DeserializeOwned + Send>(
@@ -55,17 +71,17 @@ impl Machines {
         filter: &MachineFilter,
     ) -> Result<List<T>, Error>;
 
-    /// The machine of this system id.
+    /// Gets a machine by system ID.
     ///
     /// # Errors
-    /// As [`MachineHandle::get`].
+    /// The same errors as [`MachineHandle::get`].
     #[get("machines/{system_id}/")]
     pub async fn get(&self, #[of(Machine)] system_id: &str) -> Result<Machine, Error>;
 
-    /// The machine of this name, exact in case, with or without its domain; one filtered call.
+    /// Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) if there is none that the user may see.
+    /// [`NotFound`](ErrorKind::NotFound) if you cannot see a machine with this name.
     pub async fn find(&self, hostname: &str) -> Result<Machine, Error> {
         let (name, domain) = hostname.split_once('.').unwrap_or((hostname, ""));
         let filter = MachineFilter::new().hostname(name);
@@ -83,15 +99,19 @@ impl Machines {
         })
     }
 
-    /// Allocates a Ready machine to the caller: the cheapest that satisfies everything.
+    /// Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become its
+    /// owner.
     ///
-    /// A machine that is reserved for a pool, by a tag that begins with `palette-maas_`, is left out, unless `system_id`, `hostname` or
-    /// `tags` name it. The call is not repeated when its answer gets lost: set `agent_name` to find the machine then.
+    /// Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+    /// you select them with `system_id`, `hostname` or `tags`.
+    ///
+    /// The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
+    /// case.
     ///
     /// # Errors
-    /// [`NoMatchingMachine`](ErrorKind::NoMatchingMachine) if there is none,
-    /// [`BadRequest`](ErrorKind::BadRequest) if a constraint names something that does not exist,
-    /// [`OutcomeUnknown`](ErrorKind::OutcomeUnknown) if the answer got lost.
+    /// [`NoMatchingMachine`](ErrorKind::NoMatchingMachine) if no machine matches. [`BadRequest`](ErrorKind::BadRequest)
+    /// if a constraint refers to something that does not exist. [`OutcomeUnknown`](ErrorKind::OutcomeUnknown) if the
+    /// response was lost.
     pub async fn allocate(&self, options: &AllocateOptions) -> Result<Machine, Error> {
         let error = match Box::pin(self.take_unreserved(options)).await {
             Ok(machine) => return Ok(machine),
@@ -118,15 +138,17 @@ impl Machines {
     #[post("machines/", op = "allocate", called = "allocate")]
     async fn ask_for_one(&self, options: &AllocateOptions) -> Result<Machine, Error>;
 
-    /// Releases several machines at once and returns the system ids of those that were released; with `wait` once they have been given back.
+    /// Releases several machines in one request. Returns the system IDs of the released machines. With `wait`, returns
+    /// after the release has finished.
     ///
-    /// The nodes of a cluster are machines of the user whose key the cluster was given: a list by `owner` has them too, and
-    /// releasing them destroys the cluster. Choose by `agent_name`, which is given when a machine is allocated or deployed, or
-    /// release what the program itself got.
+    /// Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster uses,
+    /// and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or deployment, or
+    /// release only machines that your code allocated.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if one is unknown, [`StateConflict`](ErrorKind::StateConflict) if one is in
-    /// a state that forbids it; then none is released. With `wait` also those of [`MachineHandle::wait_released`].
+    /// [`BadRequest`](ErrorKind::BadRequest) if a machine is unknown, or [`StateConflict`](ErrorKind::StateConflict) if
+    /// a machine's status does not allow a release. In both cases, no machine is released. With `wait`, also the errors
+    /// of [`MachineHandle::wait_released`].
     pub async fn release_many(
         &self,
         #[wire("machines")]
@@ -158,12 +180,13 @@ impl Machines {
         options: &ReleaseOptions,
     ) -> Result<Vec<String>, Error>;
 
-    /// Adds a machine. An administrator's is commissioned at once, unless `commission` says otherwise. With the power type `ipmi`
-    /// there need not be any MAC address: commissioning finds them.
+    /// Adds a machine to MAAS. If you are an admin, MAAS commissions it immediately unless `commission` is false. With
+    /// the `ipmi` power type, MAC addresses are optional because commissioning discovers them.
     ///
     /// # Errors
-    /// [`AlreadyExists`](ErrorKind::AlreadyExists) if another node has one of the MAC addresses or the name,
-    /// [`BadRequest`](ErrorKind::BadRequest) if there is no image for the architecture or the power parameters do not fit.
+    /// [`AlreadyExists`](ErrorKind::AlreadyExists) if another node has the hostname or one of the MAC addresses.
+    /// [`BadRequest`](ErrorKind::BadRequest) if there is no image for the architecture or the power parameters are
+    /// invalid.
     pub async fn create(
         &self,
         architecture: &str,
@@ -182,11 +205,11 @@ impl Machines {
         options: &CreateMachine,
     ) -> Result<Machine, Error>;
 
-    /// Adds all machines that a chassis or a hypervisor tells of. They appear after the answer.
+    /// Enlists all machines in a chassis or hypervisor. The machines appear in MAAS after the call returns.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) lists the types, [`Unavailable`](ErrorKind::Unavailable) if no rack controller is
-    /// connected.
+    /// [`BadRequest`](ErrorKind::BadRequest) if the chassis type is unknown; the error lists the valid types.
+    /// [`Unavailable`](ErrorKind::Unavailable) if no rack controller is connected.
     #[post("machines/", op = "add_chassis", administrator)]
     pub async fn add_chassis(
         &self,
@@ -195,10 +218,10 @@ impl Machines {
         options: &AddChassisOptions,
     ) -> Result<(), Error>;
 
-    /// Accepts New machines that enlisted themselves: they are commissioned.
+    /// Accepts enlisted machines in the New state, which starts commissioning.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if one is unknown.
+    /// [`BadRequest`](ErrorKind::BadRequest) if a machine is unknown.
     #[post("machines/", op = "accept", administrator)]
     pub async fn accept(
         &self,
@@ -207,14 +230,16 @@ impl Machines {
         system_ids: impl IntoMany<String>,
     ) -> Result<List<Machine>, Error>;
 
-    /// Accepts all New machines.
+    /// Accepts all machines in the New state, which starts commissioning.
     #[post("machines/", op = "accept_all", administrator)]
     pub async fn accept_all(&self) -> Result<List<Machine>, Error>;
 
-    /// Gives the configuration of one machine to others that are Ready or failed their tests.
+    /// Copies the storage or network configuration of one machine to others. The destinations must be Ready or Failed
+    /// testing.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) names each machine that it does not fit.
+    /// [`BadRequest`](ErrorKind::BadRequest) if the configuration does not fit a destination. The error names each such
+    /// machine.
     #[post("machines/", op = "clone", administrator)]
     pub async fn clone_to(
         &self,
@@ -223,7 +248,7 @@ impl Machines {
         options: &CloneOptions,
     ) -> Result<(), Error>;
 
-    /// Puts machines into an availability zone.
+    /// Moves machines to an availability zone.
     #[post("machines/", op = "set_zone", administrator, idempotent)]
     pub async fn set_zone(
         &self,
@@ -233,11 +258,11 @@ impl Machines {
         system_ids: impl IntoMany<String>,
     ) -> Result<(), Error>;
 
-    /// The user's Allocated machines.
+    /// Lists the machines that are in the Allocated state and owned by you.
     #[get("machines/", op = "list_allocated")]
     pub async fn list_allocated(&self) -> Result<List<Machine>, Error>;
 
-    /// How several machines are switched, by system id; passwords included.
+    /// Gets the power parameters of several machines, including passwords. The result is keyed by system ID.
     #[get("machines/", op = "power_parameters", administrator)]
     pub async fn power_parameters(
         &self,
@@ -246,14 +271,14 @@ impl Machines {
         system_ids: Option<Vec<String>>,
     ) -> Result<PowerParameters, Error>;
 
-    /// Whether a machine has this MAC address, in any spelling.
+    /// Checks whether a machine with this MAC address is registered. Accepts any common MAC address format.
     #[get("machines/", op = "is_registered", anonymous)]
     pub async fn is_registered(
         &self,
         #[spelt(mac_address)] mac_address: &str,
     ) -> Result<bool, Error>;
 
-    /// Whether the machine with this MAC address is being commissioned or deployed.
+    /// Checks whether the machine with this MAC address is being commissioned or deployed.
     #[get("machines/", op = "is_action_in_progress", anonymous)]
     pub async fn is_action_in_progress(
         &self,
@@ -268,11 +293,15 @@ impl Machines {
     }
 }
 
-/// One machine, by its system id. Nothing is sent until one of its calls is made.
+/// Operates on one machine, identified by system ID or hostname.
+///
+/// Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
+/// Creating the handle does not send a request.
 ///
 /// ```no_run
+/// # mod palette_maas { pub use maas_client as maas; }
 /// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
-/// use maas_client::{DeployOptions, WaitOptions};
+/// use palette_maas::maas::{DeployOptions, WaitOptions};
 ///
 /// let machine = maas.machine("node01");
 /// machine.deploy(&DeployOptions::new().distro_series("jammy")).await?;
@@ -282,32 +311,33 @@ impl Machines {
 /// ```
 #[calls(machine(#[of(Machine)] system_id), noun = "machine")]
 impl MachineHandle {
-    /// The machine as it is now.
+    /// Gets the current state of the machine.
     ///
     /// # Errors
-    /// [`NotFound`](ErrorKind::NotFound) if there is none, [`Forbidden`](ErrorKind::Forbidden) if it is another user's.
+    /// [`NotFound`](ErrorKind::NotFound) if the machine does not exist. [`Forbidden`](ErrorKind::Forbidden) if it
+    /// belongs to another user.
     #[get("machines/{system_id}/")]
     pub async fn get(&self) -> Result<Machine, Error>;
 
-    /// Changes the machine.
+    /// Updates the machine's settings.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) names the refused fields.
+    /// [`BadRequest`](ErrorKind::BadRequest) if a field is invalid. The error names the field.
     #[put("machines/{system_id}/", administrator)]
     pub async fn update(&self, options: &MachineUpdate) -> Result<Machine, Error>;
 
-    /// Removes the machine from MAAS. Answers whether there was one.
+    /// Deletes the machine from MAAS. Returns whether it existed.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if it is locked.
+    /// [`Forbidden`](ErrorKind::Forbidden) if the machine is locked.
     #[delete("machines/{system_id}/", administrator)]
     pub async fn delete(&self) -> Result<bool, Error>;
 
-    /// Begins to find out what the machine has, and tests it; [`MachineHandle::wait_ready`] waits for the end, and so does `wait`.
+    /// Starts commissioning and hardware tests; use [`MachineHandle::wait_ready`] or `wait` to wait for the result.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if its state forbids it or a script is unknown,
-    /// [`Unavailable`](ErrorKind::Unavailable) if the power controller cannot be reached. With `wait` also those of
+    /// [`BadRequest`](ErrorKind::BadRequest) if the machine's status does not allow commissioning or a script is
+    /// unknown. [`Unavailable`](ErrorKind::Unavailable) if the BMC is unreachable. With `wait`, also the errors of
     /// [`MachineHandle::wait_tested`].
     pub async fn commission(&self, options: &CommissionOptions) -> Result<Machine, Error> {
         let begin = CommissionOptions {
@@ -329,11 +359,11 @@ impl MachineHandle {
     )]
     async fn begin_commissioning(&self, options: &CommissionOptions) -> Result<Machine, Error>;
 
-    /// Begins to test the machine's hardware; [`MachineHandle::wait_tested`] waits for the end, and so does `wait`.
+    /// Starts hardware tests on the machine. To wait for the result, set `wait` or call [`MachineHandle::wait_tested`].
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if its state forbids it, or a test is unknown or does not fit. With `wait` also those of
-    /// [`MachineHandle::wait_tested`].
+    /// [`BadRequest`](ErrorKind::BadRequest) if the machine's status does not allow testing, or a test is unknown or
+    /// does not apply. With `wait`, also the errors of [`MachineHandle::wait_tested`].
     pub async fn test(&self, options: &TestOptions) -> Result<Machine, Error> {
         let begin = TestOptions {
             wait: None,
@@ -349,10 +379,10 @@ impl MachineHandle {
     #[post("machines/{system_id}/", op = "test", called = "test", administrator)]
     async fn begin_tests(&self, options: &TestOptions) -> Result<Machine, Error>;
 
-    /// Lets the machine pass although tests failed.
+    /// Overrides failed hardware tests so that the machine can be used.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if none did.
+    /// [`StateConflict`](ErrorKind::StateConflict) if no test has failed.
     #[post(
         "machines/{system_id}/",
         op = "override_failed_testing",
@@ -361,10 +391,10 @@ impl MachineHandle {
     )]
     pub async fn override_failed_testing(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
-    /// Starts the machine from the network, for repairs over SSH.
+    /// Boots the machine into rescue mode, an ephemeral environment that you can reach over SSH.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if its state forbids it.
+    /// [`StateConflict`](ErrorKind::StateConflict) if the machine's status does not allow rescue mode.
     #[post(
         "machines/{system_id}/",
         op = "rescue_mode",
@@ -373,10 +403,10 @@ impl MachineHandle {
     )]
     pub async fn rescue_mode(&self) -> Result<Machine, Error>;
 
-    /// Ends the rescue mode; the machine comes back to the state that it had.
+    /// Exits rescue mode and returns the machine to its previous status.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) while something else is going on.
+    /// [`StateConflict`](ErrorKind::StateConflict) if another operation is in progress.
     #[post(
         "machines/{system_id}/",
         op = "exit_rescue_mode",
@@ -385,10 +415,10 @@ impl MachineHandle {
     )]
     pub async fn exit_rescue_mode(&self) -> Result<Machine, Error>;
 
-    /// Divides the machine's disks anew. What was configured is gone.
+    /// Applies a storage layout, replacing the machine's existing storage configuration.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if the machine is neither Ready nor Allocated,
+    /// [`StateConflict`](ErrorKind::StateConflict) if the machine is neither Ready nor Allocated.
     /// [`BadRequest`](ErrorKind::BadRequest) if the layout does not fit its disks.
     #[post(
         "machines/{system_id}/",
@@ -402,10 +432,10 @@ impl MachineHandle {
         options: &StorageLayoutOptions,
     ) -> Result<Machine, Error>;
 
-    /// Mounts a filesystem that needs no device, e.g. `tmpfs`.
+    /// Mounts a special filesystem that has no backing device, such as `tmpfs`.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if something else is mounted there.
+    /// [`BadRequest`](ErrorKind::BadRequest) if the mount point is already in use.
     #[post("machines/{system_id}/", op = "mount_special", owner)]
     pub async fn mount_special(
         &self,
@@ -414,14 +444,14 @@ impl MachineHandle {
         mount_options: Option<&str>,
     ) -> Result<Machine, Error>;
 
-    /// Unmounts a filesystem that needs no device.
+    /// Unmounts a special filesystem, such as `tmpfs`.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if nothing like it is mounted there.
+    /// [`BadRequest`](ErrorKind::BadRequest) if no special filesystem is mounted at this path.
     #[post("machines/{system_id}/", op = "unmount_special", owner)]
     pub async fn unmount_special(&self, mount_point: &str) -> Result<Machine, Error>;
 
-    /// Lets MAAS choose the default gateways.
+    /// Clears the machine's default gateways so that MAAS chooses them automatically.
     #[post(
         "machines/{system_id}/",
         op = "clear_default_gateways",
@@ -430,7 +460,7 @@ impl MachineHandle {
     )]
     pub async fn clear_default_gateways(&self) -> Result<Machine, Error>;
 
-    /// Gives the machine the network and storage that commissioning would give it.
+    /// Resets the machine's network and storage configuration to the commissioning defaults.
     #[post(
         "machines/{system_id}/",
         op = "restore_default_configuration",
@@ -439,7 +469,7 @@ impl MachineHandle {
     )]
     pub async fn restore_default_configuration(&self) -> Result<Machine, Error>;
 
-    /// Gives the machine the network that commissioning would give it.
+    /// Resets the machine's network configuration to the commissioning defaults.
     #[post(
         "machines/{system_id}/",
         op = "restore_networking_configuration",
@@ -448,7 +478,7 @@ impl MachineHandle {
     )]
     pub async fn restore_networking_configuration(&self) -> Result<Machine, Error>;
 
-    /// Gives the machine the storage that commissioning would give it.
+    /// Resets the machine's storage configuration to the commissioning defaults.
     #[post(
         "machines/{system_id}/",
         op = "restore_storage_configuration",
@@ -457,14 +487,15 @@ impl MachineHandle {
     )]
     pub async fn restore_storage_configuration(&self) -> Result<Machine, Error>;
 
-    /// What `lshw` and `lldp` reported, in BSON with these two fields.
+    /// Gets the `lshw` and LLDP output for the machine. The result is a BSON document with the fields `lshw` and
+    /// `lldp`.
     #[get("machines/{system_id}/", op = "details")]
     pub async fn details(&self) -> Result<Bytes, Error>;
 
-    /// How the machine is being installed, in YAML. It holds credentials.
+    /// Gets the curtin installer configuration, as YAML. The result contains credentials.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if it is not being deployed.
+    /// [`BadRequest`](ErrorKind::BadRequest) if the machine is not being deployed.
     pub async fn curtin_config(&self) -> Result<Secret, Error> {
         let config = self.read_curtin_config().await?;
         Ok(Secret::new(String::from_utf8_lossy(&config)))
@@ -477,10 +508,10 @@ impl MachineHandle {
     )]
     async fn read_curtin_config(&self) -> Result<Bytes, Error>;
 
-    /// The key with which the machine itself speaks to MAAS; `None` before it is deployed.
+    /// Gets the token that the machine uses to authenticate to MAAS. Returns `None` before deployment.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if it is another user's.
+    /// [`Forbidden`](ErrorKind::Forbidden) if the machine belongs to another user.
     pub async fn token(&self) -> Result<Option<Secret>, Error> {
         let token = self.read_token().await?.unwrap_or_default();
         Ok(joined(&token))
@@ -495,18 +526,21 @@ impl MachineHandle {
     )]
     async fn read_token(&self) -> Result<Option<BTreeMap<String, String>>, Error>;
 
-    /// Begins to deploy the machine. A Ready one is allocated to the caller first.
+    /// Starts deploying an operating system on the machine. A Ready machine is allocated to you first.
     ///
-    /// The answer is the machine as Deploying; [`MachineHandle::wait_deployed`] waits for the end, and so does `wait`. Unless it runs from memory, the
-    /// beginning of every disk that MAAS knows is cleared, also of disks without partitions: [`Machines::check_deployment`] names
-    /// them, and `keep_disks` keeps what is on some.
+    /// Returns while the machine is still Deploying. To wait for the result, set `wait` or call
+    /// [`MachineHandle::wait_deployed`].
+    ///
+    /// Unless the deployment is ephemeral, it wipes the start of every disk that MAAS knows, including unpartitioned
+    /// disks. [`Machines::check_deployment`] lists those disks, and `keep_disks` preserves the ones you name.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) in any other state, [`BadRequest`](ErrorKind::BadRequest) for an
-    /// unknown release, [`Unavailable`](ErrorKind::Unavailable) if the power controller cannot be reached or the
-    /// addresses are used up: the machine then stays as it was or Allocated. With `keep_disks` also
-    /// [`InvalidInput`](ErrorKind::InvalidInput) for a disk that cannot be kept and [`Forbidden`](ErrorKind::Forbidden) to
-    /// anybody but an administrator, both before anything is done. With `wait` also those of [`MachineHandle::wait_deployed`].
+    /// [`StateConflict`](ErrorKind::StateConflict) if the machine is neither Ready nor Allocated.
+    /// [`BadRequest`](ErrorKind::BadRequest) if the OS release is unknown. [`Unavailable`](ErrorKind::Unavailable) if
+    /// the BMC is unreachable or no IP addresses are free; the machine keeps its status or becomes Allocated. With
+    /// `keep_disks`, [`InvalidInput`](ErrorKind::InvalidInput) if a disk cannot be kept and
+    /// [`Forbidden`](ErrorKind::Forbidden) if you are not an admin, both before anything changes. With `wait`, also the
+    /// errors of [`MachineHandle::wait_deployed`].
     pub async fn deploy(&self, options: &DeployOptions) -> Result<Machine, Error> {
         if options.wait.is_some() {
             let begin = DeployOptions {
@@ -530,13 +564,16 @@ impl MachineHandle {
     #[post("machines/{system_id}/", op = "deploy", called = "deploy")]
     pub(super) async fn begin_deployment(&self, options: &DeployOptions) -> Result<Machine, Error>;
 
-    /// Gives the machine back. One that is Ready or Releasing already is no error. Needs the owner or an administrator.
+    /// Releases the machine, which returns it to the Ready state. Has no effect on a Ready or Releasing machine. You
+    /// must be the owner or an admin.
     ///
-    /// The answer is the machine as Releasing; [`MachineHandle::wait_released`] waits for the end, and so does `wait`.
+    /// Returns while the machine is still Releasing. To wait for the result, set `wait` or call
+    /// [`MachineHandle::wait_released`].
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if it is another user's or locked,
-    /// [`StateConflict`](ErrorKind::StateConflict) in a state that forbids it. With `wait` also those of [`MachineHandle::wait_released`].
+    /// [`Forbidden`](ErrorKind::Forbidden) if the machine is locked or belongs to another user.
+    /// [`StateConflict`](ErrorKind::StateConflict) if its status does not allow a release. With `wait`, also the errors
+    /// of [`MachineHandle::wait_released`].
     pub async fn release(&self, options: &ReleaseOptions) -> Result<Machine, Error> {
         let begin = ReleaseOptions {
             wait: None,
@@ -555,52 +592,51 @@ impl MachineHandle {
     #[post("machines/{system_id}/", op = "release", called = "release", owner)]
     async fn begin_release(&self, options: &ReleaseOptions) -> Result<Machine, Error>;
 
-    /// Stops what is going on: commissioning, deploying, testing, erasing. The answer still shows the old state; a
-    /// deployment that is stopped leaves the machine Allocated.
+    /// Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the old
+    /// status. An aborted deployment leaves the machine Allocated.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if nothing is going on.
+    /// [`StateConflict`](ErrorKind::StateConflict) if no operation is in progress.
     #[post("machines/{system_id}/", op = "abort", owner)]
     pub async fn abort(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
-    /// Switches the machine on. An Allocated one is deployed by it.
+    /// Powers on the machine. Powering on an Allocated machine deploys it.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if it is not allocated.
+    /// [`StateConflict`](ErrorKind::StateConflict) if the machine is not allocated.
     #[post("machines/{system_id}/", op = "power_on", owner)]
     pub async fn power_on(&self, options: &PowerOnOptions) -> Result<Machine, Error>;
 
-    /// Switches the machine off. Nothing is answered if nothing was switched: MAAS cannot do it for this machine, as its
-    /// power type is `manual`.
+    /// Powers off the machine. Returns `None` if MAAS cannot control its power because the power type is `manual`.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if it is locked, [`Unavailable`](ErrorKind::Unavailable) if the power
-    /// controller cannot be reached.
+    /// [`Forbidden`](ErrorKind::Forbidden) if the machine is locked. [`Unavailable`](ErrorKind::Unavailable) if the BMC
+    /// is unreachable.
     #[post("machines/{system_id}/", op = "power_off", owner)]
     pub async fn power_off(&self, options: &PowerOffOptions) -> Result<Option<Machine>, Error>;
 
-    /// Asks the power controller whether the machine is on.
+    /// Queries the BMC for the machine's power state.
     ///
     /// # Errors
-    /// [`Unavailable`](ErrorKind::Unavailable) if the power controller cannot be reached.
+    /// [`Unavailable`](ErrorKind::Unavailable) if the BMC is unreachable.
     #[get("machines/{system_id}/", op = "query_power_state", answer = "state")]
     pub async fn query_power_state(&self) -> Result<PowerState, Error>;
 
-    /// How the machine is switched, passwords included.
+    /// Gets the machine's power parameters, including passwords.
     #[get("machines/{system_id}/", op = "power_parameters", administrator)]
     pub async fn power_parameters(&self) -> Result<PowerParameters, Error>;
 
-    /// Protects a Deployed or Deploying machine from being released, deleted or switched.
+    /// Locks a Deployed or Deploying machine to prevent release, deletion and power changes.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) in any other state.
+    /// [`StateConflict`](ErrorKind::StateConflict) if the machine has any other status.
     #[post("machines/{system_id}/", op = "lock", owner, already = "locked=true")]
     pub async fn lock(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
-    /// Ends the protection that `lock` gave: the machine can be released, deleted and switched again.
+    /// Unlocks the machine to allow release, deletion and power changes again.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) if it is another user's.
+    /// [`Forbidden`](ErrorKind::Forbidden) if the machine belongs to another user.
     #[post(
         "machines/{system_id}/",
         op = "unlock",
@@ -609,10 +645,10 @@ impl MachineHandle {
     )]
     pub async fn unlock(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
-    /// Marks the machine as broken and releases it. Only its owner may.
+    /// Marks the machine as Broken and releases it. Only the machine's owner can do this.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) to anybody else, administrators included.
+    /// [`Forbidden`](ErrorKind::Forbidden) if you are not the owner, even if you are an admin.
     #[post(
         "machines/{system_id}/",
         op = "mark_broken",
@@ -620,10 +656,10 @@ impl MachineHandle {
     )]
     pub async fn mark_broken(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
-    /// Marks a broken machine as Ready.
+    /// Marks a Broken machine as fixed, which makes it Ready.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if it is neither broken nor Ready.
+    /// [`StateConflict`](ErrorKind::StateConflict) if the machine is neither Broken nor Ready.
     #[post(
         "machines/{system_id}/",
         op = "mark_fixed",
@@ -632,7 +668,7 @@ impl MachineHandle {
     )]
     pub async fn mark_fixed(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
-    /// Sets notes under the older name of [`MachineHandle::set_workload_annotations`].
+    /// Sets workload annotations through the older API name. See [`MachineHandle::set_workload_annotations`].
     ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if the machine has no owner.
@@ -640,12 +676,12 @@ impl MachineHandle {
     #[post("machines/{system_id}/", op = "set_owner_data", owner, idempotent)]
     pub async fn set_owner_data(&self, data: &BTreeMap<String, String>) -> Result<Machine, Error>;
 
-    /// Sets notes on a machine that has an owner. Other notes stay; an empty value removes one. They last until the
-    /// machine is Ready again.
+    /// Sets workload annotations on a machine that has an owner. Other annotations are kept, and an empty value removes
+    /// a key. MAAS clears all annotations when the machine returns to Ready.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if the machine has no owner; [`ServerError`](ErrorKind::ServerError)
-    /// for a key with characters other than letters, digits, `.`, `-`, `_`.
+    /// [`StateConflict`](ErrorKind::StateConflict) if the machine has no owner. [`ServerError`](ErrorKind::ServerError)
+    /// if a key contains characters other than letters, digits, `.`, `-` and `_`.
     // The same keys get the same values.
     #[post(
         "machines/{system_id}/",
@@ -659,11 +695,13 @@ impl MachineHandle {
         annotations: &BTreeMap<String, String>,
     ) -> Result<Machine, Error>;
 
-    /// Any operation of the machine, for those that have no call of their own: `set_storage_layout` with
-    /// `storage_layout` `lvm`. The answer is what the server sends, as JSON or as text.
+    /// Calls any MAAS operation on the machine by name. Use it for operations that have no dedicated method.
+    ///
+    /// For example, pass the operation `set_storage_layout` with the field `storage_layout` set to `lvm`. Returns the
+    /// response as JSON or text.
     ///
     /// # Errors
-    /// [`BadRequest`](ErrorKind::BadRequest) if the server has no such operation.
+    /// [`BadRequest`](ErrorKind::BadRequest) if MAAS does not have this operation.
     pub async fn call(&self, operation: &str, fields: &Map<String, Value>) -> Result<Value, Error> {
         let path = format!("machines/{}/", self.system_id);
         let op = Fields::new().with("op", operation);

@@ -1,4 +1,4 @@
-//! One machine is deployed, or many side by side; one that fails makes room for the next.
+//! Deploys one or more machines in parallel, replacing any that fail.
 
 use std::time::Duration;
 
@@ -12,74 +12,80 @@ use super::{
     DeployCheck, DeployOptions, Diagnosis, Machine, MachineFilter, Machines, batch::Batch,
 };
 
-/// What becomes of a machine whose deployment failed.
+/// What to do with a machine whose deployment failed.
 #[open_enum]
 pub enum AfterFailure {
-    /// It is given back.
+    /// Release the machine.
     #[default]
     Release = "release",
-    /// It is marked as broken, so that nobody gets it until it was repaired. That is for machines whose installation failed; those
-    /// that took too long, or that MAAS refused to deploy, are given back.
+    /// Mark the machine as Broken, so that it is not allocated again until it is repaired. Applies only if the
+    /// installation failed. A machine that timed out, or that MAAS refused to deploy, is released instead.
     MarkBroken = "mark_broken",
-    /// It stays as it is, for somebody to look at.
+    /// Leave the machine in its current state for investigation.
     Keep = "keep",
 }
 
-/// Which machines may be taken, and how.
+/// Options for choosing machines and deploying them.
 #[options]
 pub struct DeployAny {
-    /// The machines to choose from; those among them that are Ready are tried, the smallest first.
+    /// A filter for the candidate machines. Ready machines that match are tried, smallest first.
     pub machines: MachineFilter,
-    /// How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine, `palette-maas.operation`,
-    /// tells them from those of other calls with the same name.
+    /// The deployment options for each machine. If you set `agent_name`, you can list the machines by that name. The
+    /// `palette-maas.operation` workload annotation distinguishes them from machines that other calls deployed under
+    /// the same name.
     pub deployment: DeployOptions,
-    /// So many machines are tried at most. Default: two more than are wanted.
+    /// Maximum number of machines to try. Default: the requested count plus two.
     pub attempts: Option<u32>,
-    /// What becomes of those that fail.
+    /// What to do with a machine whose deployment fails.
     pub after_failure: Option<AfterFailure>,
-    /// So many machines are deployed at the same time at most. Default: all that are wanted.
+    /// Maximum number of concurrent deployments. Default: the requested count.
     pub at_once: Option<u32>,
-    /// The longest wait for machines to become free, in seconds; 0 waits for none. Default: the `timeout` of the call if it has one,
-    /// else 0.
+    /// Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait. Default: the call's
+    /// `timeout` if set, otherwise 0.
     pub free_timeout: Option<Duration>,
 }
 
-/// A deployment that succeeded, perhaps not with the first machine.
+/// The result of deploying one machine, including any earlier attempts that failed.
 #[model]
 pub struct Deployment {
-    /// The machine that is Deployed.
+    /// The machine that was deployed.
     pub machine: Machine,
-    /// The machines that failed before it, and why.
+    /// A diagnosis of each machine that failed before this one succeeded.
     pub failed: Vec<Diagnosis>,
-    /// The machines that were free and could not be deployed, and why. Nothing was done with them.
+    /// The Ready machines that were skipped because they failed the pre-deployment check, with the reasons. They were
+    /// not changed.
     pub skipped: Vec<DeployCheck>,
 }
 
-/// Machines that were deployed by one call.
+/// The result of deploying several machines in one call.
 #[model]
 pub struct Deployments {
-    /// The machines that are Deployed.
+    /// The machines that were deployed.
     pub machines: Vec<Machine>,
-    /// The machines that failed, and why. Others took their places.
+    /// A diagnosis of each machine that failed and was replaced by another.
     pub failed: Vec<Diagnosis>,
-    /// The machines that were free and could not be deployed, and why. Nothing was done with them.
+    /// The Ready machines that were skipped because they failed the pre-deployment check, with the reasons. They were
+    /// not changed.
     pub skipped: Vec<DeployCheck>,
 }
 
 #[calls(noun = "machine", part = "deploy")]
 impl Machines {
-    /// Deploys so many machines side by side and waits for all of them.
+    /// Deploys `count` machines in parallel and waits for all of them.
     ///
-    /// Each machine is checked first, as [`Machines::check_deployment`] does. One that fails, or that somebody else takes, is
-    /// replaced by the next, and nothing is done with what somebody else has by then. A machine that is reserved for a pool, by a tag
-    /// that begins with `palette-maas_`, is left out, unless `machines` names it or the tag. `timeout` is the longest time for each
-    /// deployment.
+    /// Each machine is checked first, as in [`Machines::check_deployment`]. If a machine fails or another process
+    /// allocates it, the next candidate replaces it. Machines that another process has taken over are never modified.
+    /// `timeout` applies to each deployment separately.
+    ///
+    /// Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+    /// `machines` selects the machine or that tag.
     ///
     /// # Errors
-    /// If machines are missing in the end: [`NoMatchingMachine`](ErrorKind::NoMatchingMachine) if no others are free,
-    /// [`FailedState`](ErrorKind::FailedState) if too many failed, [`Timeout`](ErrorKind::Timeout) if they took too long. The
-    /// error's details have the `machines` that are Deployed and stay so, how many are `missing`, those that `failed` with a diagnosis
-    /// of each, and those that were `skipped`.
+    /// Fails if fewer than `count` machines are deployed: with [`NoMatchingMachine`](ErrorKind::NoMatchingMachine) if
+    /// no more machines are available, [`FailedState`](ErrorKind::FailedState) if too many failed, or
+    /// [`Timeout`](ErrorKind::Timeout) if they took too long. The error details list the `machines` that remain
+    /// Deployed, the number `missing`, the machines that `failed` (each with a diagnosis) and those that were
+    /// `skipped`.
     pub async fn deploy(
         &self,
         count: u32,
@@ -112,13 +118,15 @@ impl Machines {
         }
     }
 
-    /// Deploys one of the machines that fit and waits for it. If it fails, the reason is kept, and the next one has its turn.
+    /// Deploys one matching machine and waits for it. If the deployment fails, records the reason and tries the next
+    /// machine.
     ///
-    /// [`Machines::deploy`] does the same for many machines.
+    /// Use [`Machines::deploy`] to deploy several machines.
     ///
     /// # Errors
-    /// [`NoMatchingMachine`](ErrorKind::NoMatchingMachine) if none is free, [`FailedState`](ErrorKind::FailedState) if all that
-    /// were tried failed, [`Timeout`](ErrorKind::Timeout) if they took too long: the error's details have a diagnosis of each.
+    /// [`NoMatchingMachine`](ErrorKind::NoMatchingMachine) if no machine is available.
+    /// [`FailedState`](ErrorKind::FailedState) if every attempt failed, or [`Timeout`](ErrorKind::Timeout) if the
+    /// attempts took too long. The error details contain a diagnosis of each attempt.
     pub async fn deploy_any(
         &self,
         options: &DeployAny,

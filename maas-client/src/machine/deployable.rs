@@ -1,4 +1,4 @@
-//! Whether a machine can be deployed: what MAAS checks when it is too late.
+//! Pre-deployment checks that find problems before MAAS starts deploying.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,38 +14,39 @@ use super::{
 };
 use crate::{BootResource, Client, Interface, LinkMode, User};
 
-/// What stands in the way of a deployment.
+/// A problem that prevents, or may prevent, a deployment.
 #[model(key = "code")]
 pub struct DeployProblem {
-    /// What it is: `status`, `locked`, `owner`, `power`, `root_filesystem`, `storage`, `network`, `addresses`, `image`,
-    /// `kernel`, `tests`, `right`, `reserved`, `user_data` or `unreadable`.
+    /// The problem category: `status`, `locked`, `owner`, `power`, `root_filesystem`, `storage`, `network`,
+    /// `addresses`, `image`, `kernel`, `tests`, `right`, `reserved`, `user_data` or `unreadable`.
     pub code: String,
-    /// The same in words, with what to do.
+    /// A description of the problem and how to fix it.
     pub message: String,
-    /// Whether the deployment fails for certain; else it may.
+    /// Whether the problem is certain to make the deployment fail. If false, the deployment might still succeed.
     pub fatal: bool,
 }
 
-/// Whether one machine can be deployed.
+/// The result of checking whether a machine can be deployed.
 #[model(key = "system_id")]
 pub struct DeployCheck {
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The machine's name.
+    /// The hostname of the machine.
     pub hostname: String,
-    /// Whether nothing stands in the way for certain.
+    /// Whether the check found no fatal problem.
     pub deployable: bool,
-    /// What does, and what may.
+    /// All problems that were found, both fatal and non-fatal.
     pub problems: Vec<DeployProblem>,
-    /// The disks whose beginning the deployment clears: all that MAAS knows, with and without partitions. None if it runs from
-    /// memory.
+    /// The disks that the deployment wipes the start of: every disk that MAAS knows, partitioned or not. Empty for an
+    /// ephemeral deployment.
     pub wiped_disks: Vec<String>,
 }
 
-/// What a deployment depends on beside the machine: images, the default release, free addresses, and the user's rights.
+/// The region data that pre-deployment checks need: images, the default release, free IP addresses and the user's
+/// permissions.
 ///
-/// For programs that have read many machines already and choose among them: each check is a look at a machine in memory.
-/// [`Machines::check_deployment`] does both for machines that it reads itself.
+/// Use this type to check machines that you have already listed. After the data is gathered, each check runs in memory.
+/// [`Machines::check_deployment`] lists the machines and checks them in one call.
 #[derive(Clone, Debug)]
 pub struct DeployFacts {
     user: User,
@@ -281,10 +282,11 @@ pub(super) fn check(
 }
 
 impl DeployFacts {
-    /// Asks MAAS for all that these machines need. Each subnet that gives them addresses is a request.
+    /// Fetches the data needed to check these machines. Sends one request for each subnet that assigns them IP
+    /// addresses.
     ///
     /// # Errors
-    /// Those of the client.
+    /// Any error from the underlying MAAS requests.
     pub async fn gather<'a>(
         client: &Client,
         machines: impl IntoIterator<Item = &'a Machine>,
@@ -310,12 +312,12 @@ impl DeployFacts {
         })
     }
 
-    /// Whether MAAS has an image of this name, for whatever architecture.
+    /// Returns whether MAAS has an image with this name for any architecture.
     pub fn has_image(&self, series: &str) -> bool {
         !BootResource::named(&self.images, series).is_empty()
     }
 
-    /// Whether a machine can be deployed, as far as can be told from this answer of MAAS.
+    /// Checks whether a machine can be deployed, using only the data already fetched.
     pub fn check(&self, machine: &Machine, options: &DeployOptions) -> DeployCheck {
         check(machine, options, self)
     }
@@ -323,12 +325,14 @@ impl DeployFacts {
 
 #[calls(noun = "machine", part = "deployable")]
 impl Machines {
-    /// Whether the machines that [`Machines::deploy_any`] would choose from can be deployed, without changing anything: their
-    /// status, disks that suit the system, a linked interface and free addresses, image and kernel for their architecture, power, tests,
-    /// the user's right. Each answer also names the disks that the deployment would clear.
+    /// Checks whether the candidate machines can be deployed, without changing anything.
+    ///
+    /// The candidates are the machines that [`Machines::deploy_any`] would choose from. The check covers status,
+    /// storage layout, a linked interface, free IP addresses, image and kernel, power control, test results and your
+    /// permissions. Each result also lists the disks that the deployment would wipe.
     ///
     /// # Errors
-    /// Those of [`Machines::list`]. A machine that cannot be read has a line that says so.
+    /// The same errors as [`Machines::list`]. A machine that cannot be parsed gets a result that reports this.
     pub async fn check_deployment(&self, options: &DeployAny) -> Result<Vec<DeployCheck>, Error> {
         let machines = self.list(&options.machines).await?;
         let facts = DeployFacts::gather(&self.client, machines.iter()).await?;

@@ -1,4 +1,4 @@
-//! Why something failed.
+//! Diagnoses why an operation on a machine failed.
 
 use std::fmt;
 
@@ -23,34 +23,35 @@ const LINES: usize = 5;
 /// A script that failed on a machine.
 #[model(key = "name")]
 pub struct FailedScript {
-    /// The name.
+    /// The name of the script.
     pub name: String,
-    /// How it ended.
+    /// The final status of the script.
     pub status: ScriptStatus,
-    /// The exit status.
+    /// The exit status of the script.
     pub exit_status: Option<i64>,
-    /// The end of what it wrote.
+    /// The last part of the script's output.
     pub output: String,
 }
 
-/// Why a machine is in the state that it is in, as far as the server tells.
+/// The information that MAAS has about why a machine is in its current status.
 #[model]
 pub struct Diagnosis {
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// The machine's name.
+    /// The hostname of the machine.
     pub hostname: String,
-    /// Its status, as the server shows it.
+    /// The display name of the machine's status.
     pub status_name: String,
-    /// The server's own words, or the end of the installer's log where these only refer to it; empty if there are none.
+    /// The failure message from MAAS, or empty if there is none. If the message only points to the installation log,
+    /// this is the end of that log.
     pub reason: String,
-    /// The scripts that failed last.
+    /// The scripts that failed in the most recent run.
     pub failed_scripts: Vec<FailedScript>,
-    /// The latest events, the newest first.
+    /// The machine's most recent events, newest first.
     pub events: Vec<Event>,
 }
 
-/// One line: the reason, the scripts with their last lines, else the latest events.
+/// Formats one line with the reason and the failed scripts' last output, or else the most recent events.
 impl fmt::Display for Diagnosis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut reported: Vec<String> = Vec::new();
@@ -86,19 +87,20 @@ impl fmt::Display for Diagnosis {
 
 #[calls(noun = "machine", part = "diagnosis")]
 impl MachineHandle {
-    /// Why the machine is in the state that it is in: the server's words, the scripts that failed with the end of their
-    /// output, the latest events.
+    /// Explains why the machine is in its current status. Collects the message from MAAS, the failed scripts with the
+    /// end of their output, and the most recent events.
     ///
     /// # Errors
-    /// As [`MachineHandle::get`].
+    /// The same errors as [`MachineHandle::get`].
     pub async fn diagnose(&self) -> Result<Diagnosis, Error> {
         Ok(self.diagnosis(&self.get().await?).await)
     }
 
-    /// What the installer wrote while it last installed the machine; empty until it has sent something. Secrets that it repeats are left out.
+    /// Gets the log of the machine's most recent installation. The log is empty until the installer sends output.
+    /// Secrets are redacted.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if MAAS has none.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if MAAS has no installation log for the machine.
     pub async fn installation_log(&self) -> Result<String, Error> {
         let installation = ScriptResultFilter {
             include_output: Some(true),

@@ -1,6 +1,7 @@
-//! Deploying a machine while some of its disks keep their content.
+//! Deploys a machine while preserving the data on some of its disks.
 //!
-//! A deployment clears every disk that MAAS knows, and touches no other. So the entries of the disks that stay are deleted first.
+//! Deployment wipes every disk that MAAS knows and no others, so the records of the disks to preserve are deleted
+//! first.
 
 use sdk_transport::{Error, ErrorKind, WaitOptions};
 
@@ -57,13 +58,14 @@ impl MachineHandle {
         options
     }
 
-    /// Deletes the entries of disks, so that a deployment leaves their content alone: it clears only disks that MAAS knows. The machine
-    /// has to be Ready, and [`Machine::check_kept_disk`] says whether it can do without them. A disk that MAAS has forgotten already is
-    /// passed over.
+    /// Removes disks from the machine's record in MAAS so that deployment does not wipe them.
+    ///
+    /// Deployment wipes only the disks that MAAS knows. The machine must be Ready. Use [`Machine::check_kept_disk`] to
+    /// check that it can be deployed without a disk. Disks that were already removed are skipped.
     ///
     /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) without an administrator's key, [`StateConflict`](ErrorKind::StateConflict) if the machine is
-    /// not Ready. MAAS lists the disks again then that were forgotten before, where it can.
+    /// [`Forbidden`](ErrorKind::Forbidden) without admin permissions. [`StateConflict`](ErrorKind::StateConflict) if
+    /// the machine is not Ready. On failure, the disks removed so far are restored where possible.
     pub async fn forget_disks(&self, disks: &[BlockDevice]) -> Result<(), Error> {
         let devices = self.client.block_devices(&self.system_id);
         for (index, disk) in disks.iter().enumerate() {
@@ -82,8 +84,10 @@ impl MachineHandle {
         Ok(())
     }
 
-    /// Puts the entries of disks back that [`MachineHandle::forget_disks`] deleted, because what was to follow failed with this error. The
-    /// answer is the error, whose hint says which disks MAAS lists again. That needs a machine that is Ready.
+    /// Restores the disk records that [`MachineHandle::forget_disks`] removed, after a later step failed with `error`.
+    /// The machine must be Ready.
+    ///
+    /// Returns `error` with a hint that lists the restored disks.
     pub async fn list_disks_again(&self, disks: &[BlockDevice], error: Error) -> Error {
         let mut said = Vec::from_iter(error.hint().map(str::to_owned));
         for disk in disks {
@@ -170,11 +174,12 @@ fn kept(machine: &Machine, names: &[String]) -> Result<Vec<BlockDevice>, Error> 
 }
 
 impl Machine {
-    /// Whether the machine can be installed while one of its disks keeps its content: neither the system nor anything that spans several
-    /// disks is on it, and the machine does not boot from it.
+    /// Checks that the machine can be deployed while preserving the data on `disk`.
+    ///
+    /// The disk must not be the boot disk, hold the operating system, or belong to a device that spans several disks.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) says what stands in the way.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) with the reason why the disk cannot be preserved.
     pub fn check_kept_disk(&self, disk: &BlockDevice) -> Result<(), Error> {
         check(self, disk)
     }

@@ -1,4 +1,4 @@
-//! The same for many machines at once, with an outcome for each.
+//! Bulk operations that report a separate outcome for each machine.
 
 use futures_util::future::join_all;
 use sdk_transport::{
@@ -10,18 +10,18 @@ use super::{
     CommissionOptions, DeployOptions, Machine, MachineHandle, Machines, ReleaseOptions, TestOptions,
 };
 
-/// What became of one machine among many.
+/// The outcome of a bulk operation for one machine.
 #[model(key = "system_id")]
 pub struct Outcome {
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// Whether it was done.
+    /// Whether the operation succeeded for this machine.
     pub done: bool,
-    /// The error's code; `None` if it was done.
+    /// The error code, or `None` if the operation succeeded.
     pub code: Option<String>,
-    /// What went wrong, in words.
+    /// The error message, if the operation failed for this machine.
     pub message: Option<String>,
-    /// Whether there was nothing to do: the machine to delete is not there.
+    /// Whether nothing had to be done because the machine to delete did not exist.
     pub unchanged: bool,
 }
 
@@ -58,10 +58,10 @@ impl Machines {
 
 #[calls(noun = "machine", part = "many")]
 impl Machines {
-    /// Commissions machines, each for itself.
+    /// Commissions several machines independently.
     ///
     /// # Errors
-    /// None: each machine has its own outcome.
+    /// None. Failures are reported in each machine's outcome.
     pub async fn commission_each(
         &self,
         #[of(Machine)] system_ids: impl IntoMany<String>,
@@ -71,10 +71,10 @@ impl Machines {
         Ok(self.each(system_ids, act).await)
     }
 
-    /// Tests machines, each for itself.
+    /// Runs hardware tests on several machines independently.
     ///
     /// # Errors
-    /// None: each machine has its own outcome.
+    /// None. Failures are reported in each machine's outcome.
     pub async fn test_each(
         &self,
         #[of(Machine)] system_ids: impl IntoMany<String>,
@@ -84,10 +84,10 @@ impl Machines {
         Ok(self.each(system_ids, act).await)
     }
 
-    /// Begins to deploy machines, each for itself.
+    /// Starts deploying several machines independently.
     ///
     /// # Errors
-    /// None: each machine has its own outcome.
+    /// None. Failures are reported in each machine's outcome.
     pub async fn deploy_each(
         &self,
         #[of(Machine)] system_ids: impl IntoMany<String>,
@@ -97,11 +97,11 @@ impl Machines {
         Ok(self.each(system_ids, act).await)
     }
 
-    /// Releases machines, each for itself; [`Machines::release_many`] releases all or none, and says which machines to be careful
-    /// with.
+    /// Releases several machines independently. For an all-or-nothing release, and a warning about cluster nodes, see
+    /// [`Machines::release_many`].
     ///
     /// # Errors
-    /// None: each machine has its own outcome.
+    /// None. Failures are reported in each machine's outcome.
     pub async fn release_each(
         &self,
         #[of(Machine)] system_ids: impl IntoMany<String>,
@@ -111,10 +111,10 @@ impl Machines {
         Ok(self.each(system_ids, act).await)
     }
 
-    /// Deletes machines, each for itself. One that is gone already is done.
+    /// Deletes several machines independently. A machine that no longer exists counts as a success.
     ///
     /// # Errors
-    /// None: each machine has its own outcome.
+    /// None. Failures are reported in each machine's outcome.
     pub async fn delete_each(
         &self,
         #[of(Machine)] system_ids: impl IntoMany<String>,

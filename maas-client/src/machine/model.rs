@@ -1,4 +1,4 @@
-//! What a machine is.
+//! The machine model.
 
 use std::collections::BTreeMap;
 
@@ -16,64 +16,64 @@ use crate::{
     Service, VolumeGroup, Zone,
 };
 
-/// Memory pages of one size.
+/// The huge pages of one page size on a NUMA node.
 #[model]
 pub struct HugePages {
-    /// How much memory, in bytes.
+    /// The total memory in huge pages of this size, in bytes.
     pub total: u64,
     /// The size of a page, in bytes.
     pub page_size: u64,
 }
 
-/// A NUMA node: processor cores and the memory next to them.
+/// A NUMA node: a group of CPU cores and their local memory.
 #[model]
 pub struct NumaNode {
-    /// The number.
+    /// The index of the NUMA node.
     pub index: i64,
-    /// The numbers of its cores.
+    /// The indexes of the CPU cores in the NUMA node.
     pub cores: Vec<i64>,
-    /// Its memory, in MiB.
+    /// The memory of the NUMA node, in MiB.
     pub memory: u64,
-    /// Its huge pages.
+    /// The huge pages of the NUMA node.
     pub hugepages_set: Vec<HugePages>,
 }
 
-/// A default gateway.
+/// A machine's default gateway for one IP version.
 #[model]
 pub struct Gateway {
-    /// Its address.
+    /// The IP address of the gateway.
     pub gateway_ip: Option<String>,
-    /// The number of the link that leads to it, if one was chosen.
+    /// The ID of the subnet link that provides the gateway, if one was selected.
     pub link_id: Option<i64>,
 }
 
 /// The default gateways of a machine.
 #[model]
 pub struct DefaultGateways {
-    /// For IPv4.
+    /// The default IPv4 gateway.
     pub ipv4: Gateway,
-    /// For IPv6.
+    /// The default IPv6 gateway.
     pub ipv6: Gateway,
 }
 
-/// What the firmware says about the hardware; `Unknown` where it says nothing.
+/// Hardware details reported by the firmware. A value that the firmware does not report is `Unknown`.
 #[model]
 pub struct HardwareInfo {
-    /// The maker of the system.
+    /// The system vendor.
     pub system_vendor: String,
     /// The system's product name.
     pub system_product: String,
-    /// The system's family.
+    /// The system's product family.
     pub system_family: String,
     /// The system's version.
     pub system_version: String,
-    /// The system's stock-keeping unit.
+    /// The system's SKU.
     pub system_sku: String,
     /// The system's serial number.
     pub system_serial: String,
-    /// The processor's model.
+    /// The CPU model.
     pub cpu_model: String,
-    /// The maker of the mainboard.
+    /// The mainboard vendor.
     pub mainboard_vendor: String,
     /// The mainboard's product name.
     pub mainboard_product: String,
@@ -81,13 +81,13 @@ pub struct HardwareInfo {
     pub mainboard_serial: String,
     /// The mainboard's version.
     pub mainboard_version: String,
-    /// The maker of the firmware.
+    /// The firmware vendor.
     pub mainboard_firmware_vendor: String,
-    /// The firmware's date.
+    /// The firmware release date.
     pub mainboard_firmware_date: String,
     /// The firmware's version.
     pub mainboard_firmware_version: String,
-    /// The maker of the chassis.
+    /// The chassis vendor.
     pub chassis_vendor: String,
     /// The chassis' type.
     pub chassis_type: String,
@@ -97,19 +97,33 @@ pub struct HardwareInfo {
     pub chassis_version: String,
 }
 
-/// Which devices met the labelled constraints of an allocation.
+/// The devices that matched the labelled constraints of an allocation.
 #[model]
 pub struct ConstraintMatches {
-    /// By the label of a storage constraint: numbers of block devices, or `partition:` and a number.
+    /// The matching block device IDs, keyed by storage constraint label. A partition appears as `partition:` followed
+    /// by its ID.
     pub storage: BTreeMap<String, Vec<Value>>,
-    /// By the label of an interface constraint: numbers of interfaces.
+    /// The matching interface IDs, keyed by interface constraint label.
     pub interfaces: BTreeMap<String, Vec<i64>>,
 }
 
-/// A machine.
+/// A machine in MAAS, with its status, hardware, storage and network configuration.
 ///
-/// Where the server sends `null` or nothing, text is empty, lists are empty and numbers are 0; a field that may
-/// have no value says so by its type.
+/// This is a snapshot from the time of the request. To act on the machine, use [`MachineHandle`](crate::MachineHandle).
+/// If MAAS omits a field or sends `null`, strings and lists are empty, numbers are 0, and optional fields are `None`.
+///
+/// ```no_run
+/// # mod palette_maas { pub use maas_client as maas; }
+/// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
+/// use palette_maas::maas::NodeStatus;
+///
+/// let machine = maas.machines().find("node01").await?;
+/// if machine.status == NodeStatus::Deployed {
+///     println!("{} runs {} at {:?}", machine.fqdn, machine.distro_series, machine.ip_addresses);
+/// }
+/// # Ok(())
+/// # }
+/// ```
 #[model(
     key = "system_id",
     also(
@@ -119,182 +133,182 @@ pub struct ConstraintMatches {
     )
 )]
 pub struct Machine {
-    /// The key: six characters that never change.
+    /// The system ID: a permanent six-character identifier.
     pub system_id: String,
-    /// The name without domain.
+    /// The hostname, without the domain.
     pub hostname: String,
-    /// The name with domain.
+    /// The fully qualified domain name.
     pub fqdn: String,
-    /// Free text.
+    /// A description of the machine.
     pub description: String,
-    /// The DNS domain.
+    /// The DNS domain of the machine.
     pub domain: Option<Domain>,
-    /// The UUID that the firmware tells.
+    /// The hardware UUID reported by the firmware.
     pub hardware_uuid: Option<String>,
-    /// What the firmware says about the hardware.
+    /// Hardware details reported by the firmware, such as vendor, model and serial number.
     pub hardware_info: HardwareInfo,
-    /// The status.
+    /// The lifecycle status, such as Ready or Deployed.
     pub status: NodeStatus,
-    /// The status as the server shows it.
+    /// The display name of the status.
     pub status_name: String,
-    /// The type of the latest event.
+    /// The type of the machine's most recent event.
     pub status_action: Option<String>,
-    /// What the latest event says.
+    /// The message of the machine's most recent event.
     pub status_message: Option<String>,
-    /// Why the machine is broken.
+    /// The reason why the machine is marked as Broken.
     pub error_description: String,
     /// The user to whom the machine is allocated.
     pub owner: Option<String>,
-    /// The same as `workload_annotations`, under its older name.
+    /// The older name for `workload_annotations`. Has the same content.
     pub owner_data: BTreeMap<String, String>,
-    /// Notes of the owner. They last until the machine is Ready again.
+    /// Key-value annotations set by the owner. MAAS clears them when the machine returns to Ready.
     pub workload_annotations: BTreeMap<String, String>,
-    /// Whether it is protected from being released, deleted or switched.
+    /// Whether the machine is locked, which prevents release, deletion and power changes.
     pub locked: bool,
-    /// The availability zone.
+    /// The availability zone of the machine.
     pub zone: Option<Zone>,
-    /// The resource pool; nodes that are not machines have none.
+    /// The resource pool. Not set for devices and controllers.
     pub pool: Option<ResourcePool>,
-    /// Tags.
+    /// The tags of the machine.
     pub tag_names: Vec<String>,
-    /// The architecture, e.g. `amd64/generic`.
+    /// The architecture, such as `amd64/generic`.
     pub architecture: String,
-    /// Processor cores.
+    /// The number of CPU cores.
     pub cpu_count: u32,
-    /// The processor's speed, in MHz; 0 if unknown.
+    /// The CPU speed, in MHz, or 0 if unknown.
     pub cpu_speed: u32,
-    /// Memory, in MiB.
+    /// The amount of memory, in MiB.
     pub memory: u64,
-    /// Swap space, in bytes; `None` for the default.
+    /// The swap size, in bytes. `None` means the default size.
     pub swap_size: Option<u64>,
-    /// All disks, in MB (10⁶ bytes).
+    /// The total size of all disks, in MB (10⁶ bytes).
     pub storage: f64,
-    /// NUMA nodes.
+    /// The NUMA nodes of the machine.
     pub numanode_set: Vec<NumaNode>,
-    /// How it is switched, e.g. `ipmi`, `redfish`, `virsh`, `manual`; empty if not configured.
+    /// The power driver, such as `ipmi`, `redfish`, `virsh` or `manual`. Empty if power control is not configured.
     pub power_type: String,
-    /// Whether it is on.
+    /// The power state of the machine.
     pub power_state: PowerState,
-    /// `pxe`, `uefi`, …
+    /// The firmware boot method, such as `pxe` or `uefi`.
     pub bios_boot_method: Option<String>,
-    /// Whether it boots from the network next time.
+    /// Whether the machine will boot from the network on its next start.
     pub netboot: bool,
-    /// The operating system, e.g. `ubuntu`; empty until it is deployed.
+    /// The operating system, such as `ubuntu`. Empty until the machine is deployed.
     pub osystem: String,
-    /// The release, e.g. `jammy`; empty until it is deployed.
+    /// The OS release, such as `jammy`. Empty until the machine is deployed.
     pub distro_series: String,
-    /// The kernel, e.g. `ga-22.04`.
+    /// The kernel that the machine is deployed with, such as `ga-22.04`.
     pub hwe_kernel: Option<String>,
-    /// The oldest kernel that it may run.
+    /// The minimum kernel version that the machine may run.
     pub min_hwe_kernel: Option<String>,
-    /// Whether it runs from memory.
+    /// Whether the OS is deployed in memory instead of on disk.
     pub ephemeral_deploy: bool,
-    /// Whether a kernel crash is dumped.
+    /// Whether kernel crash dumps are enabled.
     pub enable_kernel_crash_dump: bool,
-    /// Whether hardware changes are reported while it is deployed.
+    /// Whether the deployed machine periodically reports hardware changes to MAAS.
     pub enable_hw_sync: bool,
-    /// When hardware changes were last reported.
+    /// When the last hardware sync happened.
     pub last_sync: Option<String>,
-    /// When hardware changes are to be reported next.
+    /// When the next hardware sync is due.
     pub next_sync: Option<String>,
-    /// The time between reports, in seconds.
+    /// The interval between hardware syncs, in seconds.
     pub sync_interval: Option<i64>,
-    /// Its addresses.
+    /// The IP addresses of the machine.
     pub ip_addresses: Vec<String>,
-    /// The time to live of its DNS records, in seconds; `None` for the domain's.
+    /// The TTL of the machine's DNS records, in seconds. `None` means the domain's TTL.
     pub address_ttl: Option<i64>,
-    /// Network interfaces.
+    /// The network interfaces of the machine.
     pub interface_set: Vec<Interface>,
-    /// The interface that it boots from.
+    /// The interface that the machine network-boots from.
     pub boot_interface: Option<Interface>,
-    /// Default gateways.
+    /// The default IPv4 and IPv6 gateways.
     pub default_gateways: DefaultGateways,
-    /// Whether IPv4 is off when deployed.
+    /// Whether IPv4 is disabled on the deployed machine.
     pub disable_ipv4: bool,
-    /// The disk that it boots from.
+    /// The disk that the machine boots from.
     pub boot_disk: Option<BlockDevice>,
-    /// All block devices.
+    /// All block devices, both physical and virtual.
     pub blockdevice_set: Vec<BlockDevice>,
-    /// The disks among them.
+    /// The physical disks.
     pub physicalblockdevice_set: Vec<BlockDevice>,
-    /// Those among them that are made of others.
+    /// The virtual block devices, such as logical volumes, RAIDs and bcaches.
     pub virtualblockdevice_set: Vec<BlockDevice>,
-    /// iSCSI devices; only before MAAS 3.0.
+    /// The iSCSI block devices. Only reported before MAAS 3.0.
     pub iscsiblockdevice_set: Vec<BlockDevice>,
     /// LVM volume groups.
     pub volume_groups: Vec<VolumeGroup>,
     /// Software RAIDs.
     pub raids: Vec<Raid>,
-    /// Bcaches.
+    /// The bcache devices.
     pub bcaches: Vec<Bcache>,
-    /// The fast devices of bcaches.
+    /// The bcache cache sets.
     pub cache_sets: Vec<CacheSet>,
-    /// Filesystems that need no device, e.g. `tmpfs`.
+    /// Filesystems without a backing device, such as `tmpfs`.
     pub special_filesystems: Vec<Filesystem>,
-    /// The latest commissioning.
+    /// The ID of the most recent commissioning script set.
     pub current_commissioning_result_id: Option<i64>,
-    /// The latest installation.
+    /// The ID of the most recent installation script set.
     pub current_installation_result_id: Option<i64>,
-    /// The latest hardware tests.
+    /// The ID of the most recent hardware test script set.
     pub current_testing_result_id: Option<i64>,
-    /// How commissioning ended.
+    /// The status of the commissioning scripts.
     pub commissioning_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `commissioning_status`.
     pub commissioning_status_name: String,
-    /// How the hardware tests ended.
+    /// The overall status of the hardware tests.
     pub testing_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `testing_status`.
     pub testing_status_name: String,
-    /// How the processor's tests ended.
+    /// The status of the CPU tests.
     pub cpu_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `cpu_test_status`.
     pub cpu_test_status_name: String,
-    /// How the memory's tests ended.
+    /// The status of the memory tests.
     pub memory_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `memory_test_status`.
     pub memory_test_status_name: String,
-    /// How the network's tests ended.
+    /// The status of the network tests.
     pub network_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `network_test_status`.
     pub network_test_status_name: String,
-    /// How the disks' tests ended.
+    /// The status of the storage tests.
     pub storage_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `storage_test_status`.
     pub storage_test_status_name: String,
-    /// How the interfaces' tests ended.
+    /// The status of the network interface tests.
     pub interface_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `interface_test_status`.
     pub interface_test_status_name: String,
-    /// How all other tests ended.
+    /// The status of the tests that are in no other category.
     pub other_test_status: ScriptStatus,
-    /// The same as the server shows it.
+    /// The display name of `other_test_status`.
     pub other_test_status_name: String,
-    /// Which devices met the constraints; only in the answer to an allocation.
+    /// The devices that matched the allocation constraints. Set only in an allocation response.
     pub constraints_by_type: Option<ConstraintMatches>,
-    /// What kind of node it is; 0 is a machine.
+    /// The node type. 0 is a machine.
     pub node_type: i64,
-    /// The same as the server shows it.
+    /// The display name of `node_type`.
     pub node_type_name: String,
-    /// Whether it is a data processing unit.
+    /// Whether the machine is a data processing unit (DPU).
     pub is_dpu: bool,
-    /// The node that it is a part of.
+    /// The parent node, if any.
     pub parent: Option<Reference>,
-    /// The VM host on which it runs.
+    /// The VM host that runs the machine, if it is a VM.
     pub pod: Option<Reference>,
-    /// The number of its virtual machine.
+    /// The ID of the virtual machine, if the machine is a VM.
     pub virtualmachine_id: Option<i64>,
-    /// The version of MAAS that runs on it, if it is a controller.
+    /// The MAAS version, if the node is a controller.
     pub version: Option<String>,
-    /// What runs on it, if it is a rack controller.
+    /// The services and their status, if the node is a rack controller.
     pub service_set: Vec<Service>,
-    /// Whether a call that changes it found it as asked, so that nothing was done.
+    /// `true` if the call that returned this machine changed nothing because it was already in the requested state.
     pub unchanged: bool,
-    /// Its path on the server.
+    /// The API path of the machine.
     pub resource_uri: String,
 }
 
 impl Machine {
-    /// The server's own words on why the machine is as it is; `None` if it has none.
+    /// Returns the message from MAAS that explains the machine's status, or `None` if there is none.
     pub fn reason(&self) -> Option<&str> {
         [
             Some(self.error_description.as_str()),
@@ -306,39 +320,40 @@ impl Machine {
     }
 }
 
-/// How a machine is switched: addresses, users, passwords. It prints as `***`.
+/// The parameters of a power driver, such as the BMC address, username and password. Prints as `***`.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct PowerParameters(Map<String, Value>);
 
 impl PowerParameters {
-    /// No parameters.
+    /// Creates an empty set of power parameters.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Adds a parameter, e.g. `power_address`, `power_user`, `power_pass`.
+    /// Adds a parameter, such as `power_address`, `power_user`, `power_pass`.
     #[must_use]
     pub fn with(mut self, name: impl Into<String>, value: impl Into<Value>) -> Self {
         self.0.insert(name.into(), value.into());
         self
     }
 
-    /// The names, which are no secret.
+    /// Returns the parameter names, which are not secret.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.0.keys().map(String::as_str)
     }
 
-    /// One parameter in clear, if it is text. Do not print or store it.
+    /// Returns one parameter in plain text, if it is a string. Do not log or store the value.
     pub fn expose(&self, name: &str) -> Option<&str> {
         self.0.get(name).and_then(Value::as_str)
     }
 
-    /// All parameters in clear. Do not print or store them.
+    /// Returns all parameters in plain text. Do not log or store them.
     pub fn expose_all(&self) -> &Map<String, Value> {
         &self.0
     }
 
-    /// Whether a parameter of this name gives access. MAAS's power drivers mark these as secret; what no driver of MAAS 3.7 has counts as one.
+    /// Returns whether the parameter with this name is a secret. Follows the MAAS 3.7 power drivers, and treats unknown
+    /// names as secrets.
     pub fn is_secret(name: &str) -> bool {
         const SHOWN: [&str; 42] = [
             "blade_id",
@@ -398,7 +413,7 @@ impl std::fmt::Debug for PowerParameters {
     }
 }
 
-/// The values come out as `***`.
+/// Serializes each value as `***`.
 impl Serialize for PowerParameters {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         self.masked().serialize(serializer)

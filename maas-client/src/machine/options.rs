@@ -1,4 +1,4 @@
-//! What the calls on machines take.
+//! Filters and options for machine operations.
 
 use std::collections::BTreeMap;
 
@@ -20,272 +20,287 @@ use crate::{
     options::CommaList,
 };
 
-/// Which machines to list. All conditions must hold; several values of one condition are alternatives, except tags,
-/// which must all be there. A machine of which the user may see nothing is left out.
+/// A filter for listing machines.
 ///
-/// An unknown zone, pool or tag is an error; an unknown hostname or system id is an empty list.
+/// A machine must match every field that you set. Several values in one field are alternatives, except for tags, which
+/// must all be present. Machines that you cannot see are omitted.
+///
+/// An unknown zone, resource pool or tag is an error. An unknown hostname or system ID matches nothing.
 #[options(filter)]
 pub struct MachineFilter {
-    /// The name without domain, exact in case.
+    /// Only machines with one of these hostnames, without the domain. Case-sensitive.
     pub hostname: Option<Vec<String>>,
-    /// The system id. A request holds some 250 of them.
+    /// Only machines with one of these system IDs. One request can hold about 250 IDs.
     #[wire("id")]
     #[of(Machine, Device, Controller)]
     pub system_id: Option<Vec<String>>,
-    /// The MAC address of any interface.
+    /// Only machines that have an interface with one of these MAC addresses.
     #[spelt(mac_address)]
     pub mac_address: Option<Vec<String>>,
-    /// The availability zone, by name.
+    /// Only machines in one of these availability zones.
     #[of(Zone)]
     pub zone: Option<Vec<String>>,
-    /// Not in these availability zones.
+    /// Excludes machines in these availability zones.
     #[wire("not_in_zone")]
     #[of(Zone)]
     pub not_zone: Option<Vec<String>>,
-    /// The resource pool, by name.
+    /// Only machines in one of these resource pools.
     #[of(ResourcePool)]
     pub pool: Option<Vec<String>>,
-    /// Not in these resource pools.
+    /// Excludes machines in these resource pools.
     #[wire("not_in_pool")]
     #[of(ResourcePool)]
     pub not_pool: Option<Vec<String>>,
-    /// All of these tags.
+    /// Only machines that have all of these tags.
     pub tags: Option<Vec<String>>,
-    /// None of these tags.
+    /// Excludes machines that have any of these tags.
     pub not_tags: Option<Vec<String>>,
-    /// The status.
+    /// Only machines with one of these statuses.
     pub status: Option<Vec<NodeStatus>>,
-    /// The owner's user name.
+    /// Only machines owned by one of these users.
     #[since("3.3")]
     pub owner: Option<Vec<String>>,
-    /// Whether it is on.
+    /// Only machines in one of these power states.
     #[since("3.3")]
     pub power_state: Option<Vec<PowerState>>,
-    /// The architecture, e.g. `amd64` or `amd64/generic`.
+    /// Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
     #[wire("arch")]
     pub architecture: Option<Vec<String>>,
-    /// The DNS domain, by name.
+    /// Only machines in one of these DNS domains.
     #[of(Domain)]
     pub domain: Option<Vec<String>>,
-    /// The name that was given at allocation. It is forgotten as soon as a release begins.
+    /// Only machines that were allocated with one of these agent names. MAAS clears the agent name as soon as a release
+    /// starts.
     pub agent_name: Option<Vec<String>>,
-    /// None of these names.
+    /// Excludes machines with these hostnames.
     #[since("3.3")]
     pub not_hostname: Option<Vec<String>>,
-    /// None of these system ids.
+    /// Excludes machines with these system IDs.
     #[wire("not_id")]
     #[of(Machine, Device, Controller)]
     #[since("3.3")]
     pub not_system_id: Option<Vec<String>>,
-    /// None of these statuses.
+    /// Excludes machines with these statuses.
     #[since("3.3")]
     pub not_status: Option<Vec<NodeStatus>>,
-    /// None of these owners.
+    /// Excludes machines owned by these users.
     #[since("3.3")]
     pub not_owner: Option<Vec<String>>,
-    /// Not in these DNS domains, by name.
+    /// Excludes machines in these DNS domains.
     #[of(Domain)]
     #[since("3.3")]
     pub not_domain: Option<Vec<String>>,
-    /// None of these architectures.
+    /// Excludes machines with these architectures.
     #[wire("not_arch")]
     #[since("3.3")]
     pub not_architecture: Option<Vec<String>>,
-    /// At least so many processor cores.
+    /// Minimum number of CPU cores.
     #[wire("cpu_count")]
     pub min_cpu: Option<u32>,
-    /// At least so much memory, in MiB.
+    /// Minimum memory, in MiB.
     #[wire("mem")]
     pub min_memory_mib: Option<u64>,
-    /// Disks like these.
+    /// Only machines with disks that satisfy these constraints.
     #[wire("storage")]
     #[written(disks)]
     pub disk_constraints: Option<Vec<DiskConstraint>>,
-    /// Interfaces like these.
+    /// Only machines with network interfaces that satisfy these constraints.
     #[wire("interfaces")]
     #[written(interfaces)]
     pub interface_constraints: Option<Vec<InterfaceConstraint>>,
-    /// The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
+    /// Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to `disk_constraints`.
     pub storage: Option<String>,
-    /// The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
+    /// Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to `interface_constraints`.
     pub interfaces: Option<String>,
-    /// Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
+    /// Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or `space:…`.
     pub subnets: Option<Vec<String>>,
-    /// Connected to none of these subnets.
+    /// Excludes machines connected to any of these subnets.
     pub not_subnets: Option<Vec<String>>,
-    /// Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a number.
+    /// Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`, `fabric:…` or
+    /// `id:…`.
     pub vlans: Option<Vec<String>>,
-    /// Connected to none of these VLANs.
+    /// Excludes machines connected to any of these VLANs.
     pub not_vlans: Option<Vec<String>>,
-    /// Connected to one of these fabrics, by name.
+    /// Only machines connected to a fabric with one of these names.
     pub fabrics: Option<Vec<String>>,
-    /// Connected to none of these fabrics.
+    /// Excludes machines connected to any of these fabrics.
     pub not_fabrics: Option<Vec<String>>,
-    /// At least so fast a connection, in Mbit/s.
+    /// Minimum link speed, in Mbit/s.
     #[wire("link_speed")]
     pub min_link_speed: Option<u32>,
-    /// With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`.
+    /// Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`.
     #[since("3.0")]
     pub devices: Option<Vec<String>>,
-    /// On this VM host, by name.
+    /// Only machines on the VM host with this name.
     #[until("3.8")]
     pub pod: Option<String>,
-    /// Not on this VM host.
+    /// Excludes machines on the VM host with this name.
     #[until("3.8")]
     pub not_pod: Option<String>,
-    /// On a VM host of this type: `lxd` or `virsh`.
+    /// Only machines on a VM host of this type: `lxd` or `virsh`.
     #[until("3.8")]
     pub pod_type: Option<String>,
-    /// On no VM host of this type.
+    /// Excludes machines on VM hosts of this type.
     #[until("3.8")]
     pub not_pod_type: Option<String>,
 }
 
-/// Which machine to allocate: the cheapest that satisfies everything. Nothing set: any Ready machine.
+/// Constraints and options for allocating a machine. MAAS picks the lowest-cost Ready machine that satisfies all
+/// constraints. With no constraints, any Ready machine matches.
 #[options(filter)]
 pub struct AllocateOptions {
-    /// The hostname, with or without domain.
+    /// The hostname of the machine to allocate, with or without the domain.
     #[wire("name")]
     pub hostname: Option<String>,
-    /// One of these system ids. Without any, MAAS up to 3.7 may compose a virtual machine if nothing else fits.
+    /// Only machines with one of these system IDs. If omitted, MAAS 3.7 and older may compose a VM when no machine
+    /// matches.
     #[of(Machine)]
     pub system_id: Option<Vec<String>>,
-    /// The architecture, e.g. `amd64` or `amd64/generic`.
+    /// Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
     #[wire("arch")]
     pub architecture: Option<Vec<String>>,
-    /// At least so many processor cores.
+    /// Minimum number of CPU cores.
     #[wire("cpu_count")]
     pub min_cpu: Option<u32>,
-    /// At least so much memory, in MiB.
+    /// Minimum memory, in MiB.
     #[wire("mem")]
     pub min_memory_mib: Option<u64>,
-    /// At least so fast a processor, in MHz.
+    /// Minimum CPU speed, in MHz.
     #[wire("cpu_speed")]
     pub min_cpu_speed_mhz: Option<u32>,
-    /// All of these tags.
+    /// Only machines that have all of these tags.
     pub tags: Option<Vec<String>>,
-    /// None of these tags.
+    /// Excludes machines that have any of these tags.
     pub not_tags: Option<Vec<String>>,
-    /// The availability zone, by name.
+    /// Only machines in one of these availability zones.
     #[of(Zone)]
     pub zone: Option<Vec<String>>,
-    /// Not in these availability zones.
+    /// Excludes machines in these availability zones.
     #[wire("not_in_zone")]
     #[of(Zone)]
     pub not_zone: Option<Vec<String>>,
-    /// The resource pool, by name.
+    /// Only machines in one of these resource pools.
     #[of(ResourcePool)]
     pub pool: Option<Vec<String>>,
-    /// Not in these resource pools.
+    /// Excludes machines in these resource pools.
     #[wire("not_in_pool")]
     #[of(ResourcePool)]
     pub not_pool: Option<Vec<String>>,
-    /// Disks like these; the first is the boot disk.
+    /// Only machines with disks that satisfy these constraints. The first constraint is for the boot disk.
     #[wire("storage")]
     #[written(disks)]
     pub disk_constraints: Option<Vec<DiskConstraint>>,
-    /// Interfaces like these.
+    /// Only machines with network interfaces that satisfy these constraints.
     #[wire("interfaces")]
     #[written(interfaces)]
     pub interface_constraints: Option<Vec<InterfaceConstraint>>,
-    /// The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
+    /// Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to `disk_constraints`.
     pub storage: Option<String>,
-    /// The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz;nic1:fabric=lab`.
+    /// Interface constraints in MAAS syntax, such as `nic0:space=dmz;nic1:fabric=lab`. An alternative to
+    /// `interface_constraints`.
     pub interfaces: Option<String>,
-    /// Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
+    /// Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or `space:…`.
     pub subnets: Option<Vec<String>>,
-    /// Connected to none of these subnets.
+    /// Excludes machines connected to any of these subnets.
     pub not_subnets: Option<Vec<String>>,
-    /// Connected to one of these fabrics, by name.
+    /// Only machines connected to a fabric with one of these names.
     pub fabrics: Option<Vec<String>>,
-    /// Connected to none of these fabrics.
+    /// Excludes machines connected to any of these fabrics.
     pub not_fabrics: Option<Vec<String>>,
-    /// Connected to a fabric of one of these classes.
+    /// Only machines connected to a fabric of one of these classes.
     pub fabric_classes: Option<Vec<String>>,
-    /// Connected to no fabric of these classes.
+    /// Excludes machines connected to a fabric of any of these classes.
     pub not_fabric_classes: Option<Vec<String>>,
-    /// With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`.
+    /// Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`.
     #[since("3.0")]
     pub devices: Option<Vec<String>>,
-    /// On this VM host, by name.
+    /// Only machines on the VM host with this name.
     #[until("3.8")]
     pub pod: Option<String>,
-    /// Not on this VM host.
+    /// Excludes machines on the VM host with this name.
     #[until("3.8")]
     pub not_pod: Option<String>,
-    /// On a VM host of this type: `lxd` or `virsh`.
+    /// Only machines on a VM host of this type: `lxd` or `virsh`.
     #[until("3.8")]
     pub pod_type: Option<String>,
-    /// On no VM host of this type.
+    /// Excludes machines on VM hosts of this type.
     #[until("3.8")]
     pub not_pod_type: Option<String>,
-    /// A name of the caller's choice by which the machine is found again (`MachineFilter::agent_name`), also if
-    /// the answer to the allocation got lost.
+    /// A label of your choice to record on the allocation. Use it with `MachineFilter::agent_name` to find the machine
+    /// later, even if the allocation response is lost.
     pub agent_name: Option<String>,
     /// A comment for the event log.
     pub comment: Option<String>,
-    /// Whether to make a bridge on each interface.
+    /// Whether to create a bridge on each configured interface.
     pub bridge_all: Option<bool>,
-    /// `standard` or `ovs`.
+    /// The bridge type: `standard` or `ovs`.
     pub bridge_type: Option<String>,
-    /// Whether the bridges run the spanning tree protocol.
+    /// Whether to enable the Spanning Tree Protocol (STP) on the bridges.
     pub bridge_stp: Option<bool>,
     /// The bridges' forward delay, in seconds.
     pub bridge_fd: Option<u32>,
-    /// Whether to only say which machine it would be.
+    /// Whether to return the matching machine without allocating it.
     pub dry_run: Option<bool>,
-    /// Whether to name all devices that match, not only those of the machine.
+    /// Whether to report the matching devices of all machines, not only those of the allocated machine.
     pub verbose: Option<bool>,
 }
 
-/// How to deploy a machine. Nothing set: the server's default operating system.
+/// Options for deploying a machine. With no options set, MAAS deploys its default operating system.
+///
+/// ```
+/// # mod palette_maas { pub use maas_client as maas; }
+/// use palette_maas::maas::DeployOptions;
+///
+/// let options = DeployOptions::new().distro_series("jammy").user_data("#cloud-config\npackages: [jq]\n").wait(true);
+/// ```
 #[options(finish = user_data::check)]
 pub struct DeployOptions {
-    /// The release: `jammy`, `ubuntu/jammy`, or `custom/name` for an uploaded image.
+    /// The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image.
     pub distro_series: Option<String>,
-    /// The kernel, e.g. `ga-22.04`.
+    /// The kernel to deploy, such as `ga-22.04`.
     pub hwe_kernel: Option<String>,
-    /// What cloud-init gets: plain text or bytes.
+    /// The cloud-init user data, as plain text or bytes.
     pub user_data: Option<UserData>,
-    /// The same if it is in base64 already.
+    /// The cloud-init user data, already base64-encoded. An alternative to `user_data`.
     #[wire("user_data")]
     pub user_data_base64: Option<Secret>,
-    /// A name of the caller's choice by which the machine is found again, if it is not allocated yet.
+    /// A label of your choice for finding the machine later. Used only if the machine is not yet allocated.
     pub agent_name: Option<String>,
     /// A comment for the event log.
     pub comment: Option<String>,
-    /// Whether to make a bridge on each interface.
+    /// Whether to create a bridge on each configured interface.
     pub bridge_all: Option<bool>,
-    /// `standard` or `ovs`.
+    /// The bridge type: `standard` or `ovs`.
     pub bridge_type: Option<String>,
-    /// Whether the bridges run the spanning tree protocol.
+    /// Whether to enable the Spanning Tree Protocol (STP) on the bridges.
     pub bridge_stp: Option<bool>,
     /// The bridges' forward delay, in seconds.
     pub bridge_fd: Option<u32>,
-    /// Whether to run from memory and leave the disks alone.
+    /// Whether to deploy the OS in memory without touching the disks.
     #[wire("ephemeral_deploy")]
     pub ephemeral: Option<bool>,
-    /// Disks, by name, whose content stays. Their entries are deleted from MAAS, which then leaves them alone; commissioning or
-    /// hardware sync brings the entries back. The machine must be Ready. Needs an administrator.
+    /// The names of disks whose data to preserve. They are removed from the machine's record in MAAS so that deployment
+    /// does not wipe them. Commissioning or hardware sync adds them again. The machine must be Ready. Requires admin
+    /// permissions.
     #[of(BlockDevice)]
     pub keep_disks: Option<Vec<String>>,
-    /// Whether [`MachineHandle::deploy`](crate::MachineHandle::deploy) answers once the machine is Deployed. For a time limit of your own, call
-    /// [`MachineHandle::wait_deployed`](crate::MachineHandle::wait_deployed) instead.
+    /// Whether [`MachineHandle::deploy`](crate::MachineHandle::deploy) waits until the machine is Deployed. To set your
+    /// own timeout, call [`MachineHandle::wait_deployed`](crate::MachineHandle::wait_deployed) instead.
     pub wait: Option<bool>,
-    /// Whether to make it a rack controller. MAAS refuses that by now.
+    /// Whether to install a rack controller on the machine. Current MAAS versions reject this option.
     #[until("3.8")]
     pub install_rackd: Option<bool>,
-    /// Whether to make it a KVM host. Needs an administrator.
+    /// Whether to set up the machine as a KVM host. Requires admin permissions.
     #[until("3.8")]
     pub install_kvm: Option<bool>,
-    /// Whether to make it an LXD host. Needs an administrator.
+    /// Whether to set up the machine as an LXD VM host. Requires admin permissions.
     #[since("3.0")]
     #[until("3.8")]
     pub register_vmhost: Option<bool>,
-    /// Whether hardware changes are reported while it is deployed.
+    /// Whether the deployed machine periodically reports hardware changes to MAAS.
     #[since("3.2")]
     pub enable_hw_sync: Option<bool>,
-    /// Whether a kernel crash is dumped.
+    /// Whether kernel crash dumps are enabled.
     #[since("3.6")]
     pub enable_kernel_crash_dump: Option<bool>,
     /// Whether an ESXi host is registered with vCenter.
@@ -294,252 +309,256 @@ pub struct DeployOptions {
     pub license_key: Option<Secret>,
 }
 
-/// How to release a machine.
+/// Options for releasing a machine.
 ///
-/// Where MAAS erases the disks of every released machine (its setting `enable_disk_erasing_on_release`), versions from 3.5 on do it as the settings
-/// `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` say, and not as these options do.
+/// If the `enable_disk_erasing_on_release` setting is on, MAAS 3.5 and newer ignore the erase options here. They use
+/// the `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` settings instead.
 #[options]
 pub struct ReleaseOptions {
     /// A comment for the event log.
     pub comment: Option<String>,
     /// Whether to erase the disks before the machine is Ready again.
     pub erase: Option<bool>,
-    /// Whether to use the disks' own secure erasure where they have one; with `erase`. A region that erases the disks of every released machine does it in its
-    /// own way (`disk_erase_with_secure_erase`, `disk_erase_with_quick_erase`).
+    /// Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS erases disks on every
+    /// release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` settings apply instead.
     pub secure_erase: Option<bool>,
-    /// Whether to erase only the beginning and the end; with `erase`.
+    /// Whether to erase only the start and end of each disk. Requires `erase`.
     pub quick_erase: Option<bool>,
-    /// Whether to release a VM host with its machines.
+    /// Whether to release the machine even if it is a VM host, together with its VMs.
     pub force: Option<bool>,
-    /// Scripts to run before the release.
+    /// The release scripts to run before the machine becomes Ready.
     #[since("3.5")]
     pub scripts: Option<CommaList>,
-    /// Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it is, call
+    /// Whether to wait until the release has finished. To set a timeout or get progress updates, call
     /// [`MachineHandle::wait_released`](crate::MachineHandle::wait_released) instead.
     pub wait: Option<bool>,
 }
 
-/// How to switch a machine on.
+/// Options for powering on a machine.
 #[options(finish = user_data::check)]
 pub struct PowerOnOptions {
-    /// What cloud-init gets if this deploys the machine: plain text or bytes.
+    /// The cloud-init user data, as plain text or bytes. Used if powering on deploys the machine.
     pub user_data: Option<UserData>,
-    /// The same if it is in base64 already.
+    /// The cloud-init user data, already base64-encoded. An alternative to `user_data`.
     #[wire("user_data")]
     pub user_data_base64: Option<Secret>,
     /// A comment for the event log.
     pub comment: Option<String>,
 }
 
-/// How to switch a machine off.
+/// Options for powering off a machine.
 #[options]
 pub struct PowerOffOptions {
-    /// `hard` (the default) or `soft`, which asks the operating system.
+    /// How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
     pub stop_mode: Option<String>,
     /// A comment for the event log.
     pub comment: Option<String>,
 }
 
-/// What to change of a machine. Needs an administrator.
+/// The fields to update on a machine. Requires admin permissions.
 #[options]
 pub struct MachineUpdate {
-    /// The name without domain.
+    /// The hostname, without the domain.
     pub hostname: Option<String>,
-    /// The DNS domain, by name or number.
+    /// The name or ID of the DNS domain.
     #[of(Domain)]
     pub domain: Option<String>,
-    /// Free text.
+    /// A description of the machine.
     pub description: Patch<String>,
-    /// The availability zone, by name.
+    /// The name of the availability zone.
     #[of(Zone)]
     pub zone: Option<String>,
-    /// The resource pool, by name.
+    /// The name of the resource pool.
     #[of(ResourcePool)]
     pub pool: Option<String>,
-    /// The architecture, e.g. `amd64/generic`.
+    /// The architecture, such as `amd64/generic`.
     pub architecture: Option<String>,
-    /// The oldest kernel that it may run.
+    /// The minimum kernel version that the machine may run.
     pub min_hwe_kernel: Patch<String>,
-    /// Swap space, in bytes; 0 for none. MAAS does not go back from it to the default.
+    /// The swap size, in bytes, or 0 for no swap. Once set, MAAS cannot reset it to the default.
     pub swap_size: Patch<u64>,
-    /// How it is switched, e.g. `ipmi`.
+    /// The power driver, such as `ipmi`.
     pub power_type: Option<String>,
-    /// The parameters of that.
+    /// The parameters of the power driver, such as the BMC address and credentials.
     pub power_parameters: Option<PowerParameters>,
-    /// Whether to take them unchecked.
+    /// Whether to skip validation of the power parameters.
     pub power_parameters_skip_check: Option<bool>,
-    /// Whether IPv4 is off when deployed.
+    /// Whether IPv4 is disabled on the deployed machine.
     pub disable_ipv4: Option<bool>,
-    /// Processor cores, where commissioning cannot tell them.
+    /// The number of CPU cores, for machines where commissioning cannot detect it.
     pub cpu_count: Option<u32>,
-    /// Memory, in MiB, where commissioning cannot tell it.
+    /// The amount of memory, in MiB, for machines where commissioning cannot detect it.
     #[wire("memory")]
     pub memory_mib: Option<u64>,
 }
 
-/// Beside its architecture and MAC addresses, what a new machine has.
+/// Optional settings for a new machine.
 #[options]
 pub struct CreateMachine {
-    /// The name, with or without domain. Default: one that MAAS invents.
+    /// The hostname, with or without the domain. Default: a name generated by MAAS.
     pub hostname: Option<String>,
-    /// The DNS domain, by name.
+    /// The name of the DNS domain.
     #[of(Domain)]
     pub domain: Option<String>,
-    /// Free text.
+    /// A description of the machine.
     pub description: Option<String>,
-    /// The kind of hardware, if the architecture does not say it. Default `generic`.
+    /// The subarchitecture, if `architecture` does not include one. Default: `generic`.
     pub subarchitecture: Option<String>,
-    /// The oldest kernel that it may run.
+    /// The minimum kernel version that the machine may run.
     pub min_hwe_kernel: Option<String>,
-    /// How it is switched, e.g. `ipmi`, `redfish` or `manual`.
+    /// The power driver, such as `ipmi`, `redfish` or `manual`.
     pub power_type: Option<String>,
-    /// The parameters of that.
+    /// The parameters of the power driver, such as the BMC address and credentials.
     pub power_parameters: Option<PowerParameters>,
-    /// Whether to take them unchecked.
+    /// Whether to skip validation of the power parameters.
     pub power_parameters_skip_check: Option<bool>,
-    /// Whether to commission it at once. Default true if an administrator adds it.
+    /// Whether to commission the machine immediately. Default: true for admins.
     pub commission: Option<bool>,
-    /// Whether it runs already and is only to be known.
+    /// Whether to register a machine that is already running an OS as Deployed.
     #[since("3.1")]
     pub deployed: Option<bool>,
-    /// Whether it is a data processing unit.
+    /// Whether the machine is a data processing unit (DPU).
     #[since("3.7")]
     pub is_dpu: Option<bool>,
-    /// Whether SSH stays open after commissioning.
+    /// Whether to allow SSH access after commissioning.
     pub enable_ssh: Option<bool>,
-    /// Whether commissioning leaves the power controller alone.
+    /// Whether commissioning skips BMC configuration.
     pub skip_bmc_config: Option<bool>,
-    /// Whether commissioning leaves the network's configuration alone.
+    /// Whether commissioning keeps the existing network configuration.
     pub skip_networking: Option<bool>,
-    /// Whether commissioning leaves the disks' configuration alone.
+    /// Whether commissioning keeps the existing storage configuration.
     pub skip_storage: Option<bool>,
-    /// Names and tags of further commissioning scripts.
+    /// The names or tags of additional commissioning scripts to run.
     pub commissioning_scripts: Option<CommaList>,
-    /// Names and tags of the hardware tests after it; `none` for none.
+    /// The names or tags of the hardware tests to run after commissioning. Use `none` to skip testing.
     pub testing_scripts: Option<CommaList>,
 }
 
-/// How to commission a machine.
+/// Options for commissioning a machine.
 #[options]
 pub struct CommissionOptions {
-    /// Whether the call answers once commissioning and its tests are over. For a time limit of your own, call
+    /// Whether to wait until commissioning and its tests have finished. To set your own timeout, call
     /// [`MachineHandle::wait_tested`](crate::MachineHandle::wait_tested) instead.
     pub wait: Option<bool>,
-    /// Whether it stays on afterwards, with SSH open.
+    /// Whether to leave the machine powered on afterwards, with SSH access.
     pub enable_ssh: Option<bool>,
-    /// Whether to leave the power controller alone.
+    /// Whether to skip BMC configuration.
     pub skip_bmc_config: Option<bool>,
-    /// Whether to leave the network's configuration alone.
+    /// Whether to keep the existing network configuration.
     pub skip_networking: Option<bool>,
-    /// Whether to leave the disks' configuration alone.
+    /// Whether to keep the existing storage configuration.
     pub skip_storage: Option<bool>,
-    /// Names and tags of further commissioning scripts.
+    /// The names or tags of additional commissioning scripts to run.
     pub commissioning_scripts: Option<CommaList>,
-    /// Names and tags of the hardware tests after it; `none` for none. Default: those with the tag `commissioning`.
+    /// The names or tags of the hardware tests to run after commissioning. Use `none` to skip testing. Default: the
+    /// tests tagged `commissioning`.
     pub testing_scripts: Option<CommaList>,
-    /// What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
+    /// Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter of the
+    /// `smartctl-validate` script.
     #[wire("*")]
     pub parameters: BTreeMap<String, String>,
 }
 
-/// How to test a machine's hardware.
+/// Options for running hardware tests on a machine.
 #[options]
 pub struct TestOptions {
-    /// Whether the call answers once the tests are over. For a time limit of your own, call
+    /// Whether to wait until the tests have finished. To set your own timeout, call
     /// [`MachineHandle::wait_tested`](crate::MachineHandle::wait_tested) instead.
     pub wait: Option<bool>,
-    /// Whether it stays on afterwards, with SSH open.
+    /// Whether to leave the machine powered on afterwards, with SSH access.
     pub enable_ssh: Option<bool>,
-    /// Names and tags of the tests. Default: those with the tag `commissioning`.
+    /// The names or tags of the tests to run. Default: the tests tagged `commissioning`.
     pub testing_scripts: Option<CommaList>,
-    /// What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
+    /// Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter of the
+    /// `smartctl-validate` script.
     #[wire("*")]
     pub parameters: BTreeMap<String, String>,
 }
 
-/// How MAAS divides the disks by itself.
+/// A built-in MAAS storage layout.
 #[open_enum]
 pub enum StorageLayout {
-    /// One partition for everything.
+    /// A single root partition on the boot disk.
     #[default]
     Flat = "flat",
-    /// One logical volume for everything.
+    /// A single LVM logical volume for the root filesystem.
     Lvm = "lvm",
-    /// One partition behind a fast disk.
+    /// A root partition that is cached by a fast disk through bcache.
     Bcache = "bcache",
-    /// VMware ESXi 6.
+    /// The layout for VMware ESXi 6.
     Vmfs6 = "vmfs6",
-    /// VMware ESXi 7.
+    /// The layout for VMware ESXi 7.
     Vmfs7 = "vmfs7",
-    /// What a commissioning script reported.
+    /// The custom layout that a commissioning script defined.
     Custom = "custom",
-    /// Not at all.
+    /// No storage configuration.
     Blank = "blank",
 }
 
-/// How a storage layout is to be. Sizes are in bytes.
+/// Options for applying a storage layout. Sizes are in bytes.
 #[options]
 pub struct StorageLayoutOptions {
-    /// The size of `/boot`; 0 for none of its own.
+    /// The size of the `/boot` partition, in bytes, or 0 for no separate partition.
     pub boot_size: Option<u64>,
-    /// The size of the root partition. Default: all that is left.
+    /// The size of the root partition, in bytes. Default: the remaining space.
     pub root_size: Option<u64>,
-    /// The disk, by number. Default: the one that it boots from.
+    /// The ID of the disk for the root partition. Default: the boot disk.
     #[of(BlockDevice)]
     pub root_device: Option<i64>,
-    /// The volume group's name, with `lvm`. Default `vgroot`.
+    /// The volume group name for the `lvm` layout. Default: `vgroot`.
     pub vg_name: Option<String>,
-    /// The logical volume's name, with `lvm`. Default `lvroot`.
+    /// The logical volume name for the `lvm` layout. Default: `lvroot`.
     pub lv_name: Option<String>,
-    /// The logical volume's size, with `lvm`. Default: all that is left.
+    /// The logical volume size for the `lvm` layout, in bytes. Default: the remaining space.
     pub lv_size: Option<u64>,
-    /// The fast disk, by number, with `bcache`. MAAS up to 3.8 takes the smallest with the tag `ssd`, whatever this says.
+    /// The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the smallest disk
+    /// tagged `ssd`.
     #[of(BlockDevice)]
     pub cache_device: Option<i64>,
-    /// What the cache does with what is written, with `bcache`.
+    /// The write policy for the `bcache` layout.
     pub cache_mode: Option<CacheMode>,
-    /// The size of the cache, with `bcache`. Default: the whole disk.
+    /// The cache size for the `bcache` layout, in bytes. Default: the whole disk.
     pub cache_size: Option<u64>,
-    /// Whether the cache is the whole disk rather than a partition, with `bcache`.
+    /// Whether the `bcache` layout uses the whole cache disk instead of a partition.
     pub cache_no_part: Option<bool>,
 }
 
-/// What to copy from one machine to others.
+/// The configuration to copy from one machine to others.
 #[options]
 pub struct CloneOptions {
-    /// The network's configuration.
+    /// Whether to copy the network configuration.
     pub interfaces: bool,
-    /// The disks' configuration.
+    /// Whether to copy the storage configuration.
     pub storage: bool,
 }
 
-/// Beside type and address, what leads to the machines of a chassis.
+/// Options for connecting to a chassis and enlisting its machines.
 #[options]
 pub struct AddChassisOptions {
-    /// The user who logs in.
+    /// The username for the chassis.
     pub username: Option<String>,
-    /// The password of that.
+    /// The password for the chassis.
     pub password: Option<Secret>,
-    /// Whether to commission the machines at once.
+    /// Whether to commission the enlisted machines immediately.
     pub accept_all: Option<bool>,
-    /// The rack controller that reaches it, by system id or name.
+    /// The system ID or hostname of the rack controller that can reach the chassis.
     #[of(Controller)]
     pub rack_controller: Option<String>,
-    /// The DNS domain of the machines, by name.
+    /// The name of the DNS domain for the enlisted machines.
     #[of(Domain)]
     pub domain: Option<String>,
-    /// Only machines whose names begin so.
+    /// Enlists only machines whose names start with this prefix.
     pub prefix_filter: Option<String>,
-    /// How a SeaMicro chassis switches: `ipmi`, `restapi` or `restapi2`.
+    /// The power control method for a SeaMicro chassis: `ipmi`, `restapi` or `restapi2`.
     pub power_control: Option<String>,
     /// The name of a Proxmox token.
     pub token_name: Option<String>,
-    /// The secret of that.
+    /// The secret of the Proxmox API token.
     pub token_secret: Option<Secret>,
-    /// Whether to check Proxmox's certificate.
+    /// Whether to verify the TLS certificate of Proxmox.
     pub verify_ssl: Option<bool>,
-    /// The port, of VMware and Microsoft OCS.
+    /// The port to connect to. VMware and Microsoft OCS only.
     pub port: Option<u16>,
-    /// `http` or `https`, of VMware.
+    /// The protocol to use: `http` or `https`. VMware only.
     pub protocol: Option<String>,
 }

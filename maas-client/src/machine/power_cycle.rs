@@ -1,4 +1,4 @@
-//! Off, and on again.
+//! Power-cycles a machine.
 
 use sdk_transport::{Error, ErrorKind, WaitOptions, definition::calls};
 
@@ -6,11 +6,12 @@ use super::{Machine, MachineHandle, NodeStatus, PowerOffOptions, PowerOnOptions,
 
 #[calls(noun = "machine", part = "power_cycle")]
 impl MachineHandle {
-    /// Switches a Deployed machine off, waits until it is off, and switches it on again.
+    /// Power-cycles a Deployed machine. Powers it off, waits until it is off, and powers it on again.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) in any other state, before anything is done: MAAS would deploy the machine, or leave it off.
-    /// Those of [`MachineHandle::power_off`], [`MachineHandle::wait_power`] and [`MachineHandle::power_on`].
+    /// [`StateConflict`](ErrorKind::StateConflict), before any change, if the machine is not Deployed, because MAAS
+    /// would deploy it or leave it off. Also the errors of [`MachineHandle::power_off`], [`MachineHandle::wait_power`]
+    /// and [`MachineHandle::power_on`].
     pub async fn power_cycle(&self, options: &PowerOffOptions) -> Result<Machine, Error> {
         let machine = self.get().await?;
         if machine.status != NodeStatus::Deployed {

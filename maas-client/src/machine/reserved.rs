@@ -1,7 +1,7 @@
-//! Machines that are free for a moment only, because they come back to their pool.
+//! Keeps allocation away from machines that are reserved for a machine pool.
 //!
-//! A pool of this product whose machines stay the same ones has a tag on them. While such a machine is installed anew it is Ready for
-//! some seconds, and MAAS would give it to anybody, with the data on its disks.
+//! A pool that keeps the same machines marks them with a tag. During redeployment, such a machine is Ready for a few
+//! seconds. MAAS could then allocate it to any user, with its data still on the disks.
 
 use std::{
     collections::BTreeSet,
@@ -14,16 +14,18 @@ use super::{
     AllocateOptions, DeployCheck, DeployProblem, Machine, MachineFilter, Machines, ReleaseOptions,
 };
 
-/// How the tag begins that reserves a machine for its pool.
+/// The prefix of the tags that reserve a machine for a machine pool.
 pub const RESERVING_TAG: &str = "palette-maas_";
 
-/// The tag that reserves a machine for a pool, out of the machine's tags; `None` if it may be taken when it is free.
+/// Returns the tag in `tags` that reserves a machine for a machine pool, or `None` if the machine is not reserved.
 ///
-/// `named` are the tags by which the caller asks for machines: whoever names the tag of a pool means the pool's own machines. A caller
-/// who names the machine itself, by system id or host name, need not ask.
+/// `named` lists the tags that the caller selects machines by. Selecting a pool's tag explicitly opts in to that pool's
+/// machines, so those tags are ignored. You can skip this check if the caller selects the machine by system ID or
+/// hostname.
 ///
 /// ```
-/// use maas_client::reserved_by;
+/// # mod palette_maas { pub use maas_client as maas; }
+/// use palette_maas::maas::reserved_by;
 ///
 /// let tags = ["ssd", "palette-maas_lab_storage"];
 /// assert_eq!(reserved_by(&tags, &[]), Some("palette-maas_lab_storage"));

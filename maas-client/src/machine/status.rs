@@ -1,57 +1,57 @@
-//! The states of a machine.
+//! Machine, script and power statuses.
 
 use sdk_transport::definition::open_enum;
 
-/// Where a machine stands in its life.
+/// The lifecycle status of a machine.
 // The server sends the number (and a label beside it, which is not regular); filters take the name.
 #[open_enum]
 pub enum NodeStatus {
-    /// Enlisted, not commissioned yet.
+    /// The machine is enlisted but not yet commissioned.
     #[default]
     New = (0, "new", "New"),
-    /// Being inspected.
+    /// MAAS is commissioning the machine to inventory its hardware.
     Commissioning = (1, "commissioning", "Commissioning"),
-    /// Inspection failed.
+    /// Commissioning failed.
     FailedCommissioning = (2, "failed_commissioning", "Failed commissioning"),
-    /// Cannot be contacted.
+    /// MAAS cannot contact the machine.
     Missing = (3, "missing", "Missing"),
-    /// Free for use.
+    /// The machine is commissioned and available for allocation.
     Ready = (4, "ready", "Ready"),
-    /// Set aside for a user.
+    /// The machine is reserved for a user.
     Reserved = (5, "reserved", "Reserved"),
-    /// Running an operating system for its owner.
+    /// The machine is running an operating system for its owner.
     Deployed = (6, "deployed", "Deployed"),
-    /// Taken out of service.
+    /// The machine has been taken out of service.
     Retired = (7, "retired", "Retired"),
-    /// Marked as broken.
+    /// The machine is marked as broken.
     Broken = (8, "broken", "Broken"),
-    /// Being installed.
+    /// MAAS is installing an operating system on the machine.
     Deploying = (9, "deploying", "Deploying"),
-    /// Has an owner, not deployed.
+    /// The machine is allocated to a user but not yet deployed.
     Allocated = (10, "allocated", "Allocated"),
-    /// Installation failed.
+    /// The deployment failed.
     FailedDeployment = (11, "failed_deployment", "Failed deployment"),
-    /// Being given back.
+    /// The machine is being released.
     Releasing = (12, "releasing", "Releasing"),
-    /// Giving back failed.
+    /// Releasing the machine failed.
     FailedReleasing = (13, "failed_releasing", "Releasing failed"),
-    /// Disks are being erased.
+    /// MAAS is erasing the machine's disks.
     DiskErasing = (14, "disk_erasing", "Disk erasing"),
-    /// Erasing failed.
+    /// Erasing the disks failed.
     FailedDiskErasing = (15, "failed_disk_erasing", "Failed disk erasing"),
-    /// In rescue mode.
+    /// The machine is in rescue mode.
     RescueMode = (16, "rescue_mode", "Rescue mode"),
-    /// Going into rescue mode.
+    /// The machine is entering rescue mode.
     EnteringRescueMode = (17, "entering_rescue_mode", "Entering rescue mode"),
-    /// Did not get into rescue mode.
+    /// The machine failed to enter rescue mode.
     FailedEnteringRescueMode = (
         18,
         "failed_entering_rescue_mode",
         "Failed to enter rescue mode",
     ),
-    /// Coming back from rescue mode.
+    /// The machine is exiting rescue mode.
     ExitingRescueMode = (19, "exiting_rescue_mode", "Exiting rescue mode"),
-    /// Did not come back from rescue mode.
+    /// The machine failed to exit rescue mode.
     FailedExitingRescueMode = (
         20,
         "failed_exiting_rescue_mode",
@@ -64,7 +64,7 @@ pub enum NodeStatus {
 }
 
 impl NodeStatus {
-    /// Whether something has failed and nothing goes on by itself.
+    /// Returns whether this is a failure status that the machine will not leave without intervention.
     pub const fn is_failed(self) -> bool {
         matches!(
             self,
@@ -78,7 +78,7 @@ impl NodeStatus {
         )
     }
 
-    /// Whether the machine is on its way to another state by itself.
+    /// Returns whether an operation is in progress, so the status will change without intervention.
     pub const fn is_transient(self) -> bool {
         matches!(
             self,
@@ -94,7 +94,7 @@ impl NodeStatus {
 }
 
 impl ScriptStatus {
-    /// Whether it ended badly.
+    /// Returns whether this status indicates a failure.
     pub const fn is_failed(self) -> bool {
         matches!(
             self,
@@ -107,33 +107,33 @@ impl ScriptStatus {
     }
 }
 
-/// How a set of scripts ended, or how far it is.
+/// The status of a script or a set of scripts.
 #[open_enum]
 pub enum ScriptStatus {
-    /// There are no results.
+    /// No script results are available.
     #[default]
     Unknown = (-1, "unknown", "Unknown"),
-    /// Not begun.
+    /// The script has not started.
     Pending = (0, "pending", "Pending"),
-    /// Under way.
+    /// The script is running.
     Running = (1, "running", "Running"),
-    /// Good.
+    /// The script passed.
     Passed = (2, "passed", "Passed"),
-    /// Bad.
+    /// The script failed.
     Failed = (3, "failed", "Failed"),
-    /// Took too long.
+    /// The script exceeded its time limit.
     TimedOut = (4, "timedout", "Timed out"),
-    /// Stopped by somebody.
+    /// The script was aborted.
     Aborted = (5, "aborted", "Aborted"),
-    /// Works, but not well.
+    /// The hardware works, but the script found it degraded.
     Degraded = (6, "degraded", "Degraded"),
-    /// Installing what the script needs.
+    /// The script's dependencies are being installed.
     Installing = (7, "installing", "Installing dependencies"),
-    /// What the script needs could not be installed.
+    /// The script's dependencies could not be installed.
     FailedInstalling = (8, "failed_installing", "Failed installing dependencies"),
-    /// Left out.
+    /// The script was skipped.
     Skipped = (9, "skipped", "Skipped"),
-    /// Applying a network configuration.
+    /// The network configuration is being applied before the script runs.
     ApplyingNetconf = (
         10,
         "applying_netconf",
@@ -147,17 +147,17 @@ pub enum ScriptStatus {
     ),
 }
 
-/// Whether a machine is on, as far as MAAS knows.
+/// The power state of a machine, as last seen by MAAS.
 #[open_enum]
 pub enum PowerState {
-    /// On.
+    /// The machine is powered on.
     On = "on",
-    /// Off.
+    /// The machine is powered off.
     Off = "off",
-    /// Not known.
+    /// The power state is unknown.
     #[default]
     Unknown = "unknown",
-    /// The power controller could not be asked.
+    /// MAAS could not query the BMC.
     Error = "error",
 }
 

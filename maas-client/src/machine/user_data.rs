@@ -1,4 +1,4 @@
-//! What a machine gets at its first boot.
+//! User data for a machine's first boot.
 
 use std::fmt;
 
@@ -13,14 +13,14 @@ use serde_json::{Map, Value, json};
 
 use super::user_data_problems;
 
-/// What cloud-init or another first-boot program gets. It may hold join tokens, so it prints as `***`.
+/// User data for cloud-init or another first-boot tool. Prints as `***` because it may contain join tokens.
 ///
-/// Plain text or bytes; the base64 that the API wants is made when it is sent.
+/// Provide plain text or bytes. The client base64-encodes the data when it sends the request.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct UserData(Vec<u8>);
 
 impl UserData {
-    /// The bytes.
+    /// Returns the raw bytes, which may contain secrets.
     pub fn expose(&self) -> &[u8] {
         &self.0
     }
@@ -79,14 +79,14 @@ impl fmt::Debug for UserData {
     }
 }
 
-/// The text comes out as `***`.
+/// Serializes the data as `***`.
 impl Serialize for UserData {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(MASK)
     }
 }
 
-/// Text, or `{"base64": "…"}`.
+/// Deserializes from a string or from `{"base64": "…"}`.
 impl<'de> Deserialize<'de> for UserData {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         match Value::deserialize(deserializer)? {

@@ -1,4 +1,4 @@
-//! What keeps cloud-init from doing what user data says.
+//! Validates cloud-init user data.
 
 use std::{borrow::Cow, io::Read, path::Path};
 
@@ -124,14 +124,16 @@ fn fault(data: &[u8]) -> Option<&'static str> {
     None
 }
 
-/// What is wrong with user data (`#cloud-config`, a script, a message of several parts, also compressed), so that a machine would install itself and then
-/// leave out all or part of it, without a word to anybody.
+/// Finds mistakes that would make cloud-init silently ignore all or part of the user data.
 ///
-/// Each text goes on behind the name of the data: "`user_data`" "has a mistake in line 5, …". None quotes the data, which may hold secrets. What cloud-init
-/// finds out only by itself is not checked: templates with `{{ … }}`, addresses behind `#include`, the meaning of each setting.
+/// Accepts `#cloud-config`, scripts and MIME multipart messages, including compressed data. Each message is a sentence
+/// without its subject, such as "has a mistake in line 5, …". Messages never quote the data, which may contain secrets.
+///
+/// Templates (`{{ … }}`), `#include` URLs and the meaning of individual settings are not checked.
 ///
 /// ```
-/// let problems = maas_client::user_data_problems("#cloud-config\nhostname: web\npackages:[jq]\n");
+/// # mod palette_maas { pub use maas_client as maas; }
+/// let problems = palette_maas::maas::user_data_problems("#cloud-config\nhostname: web\npackages:[jq]\n");
 /// assert!(problems[0].starts_with("has a mistake in line 3"));
 /// ```
 pub fn user_data_problems(data: impl AsRef<[u8]>) -> Vec<String> {

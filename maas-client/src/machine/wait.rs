@@ -1,4 +1,4 @@
-//! Waiting for a machine.
+//! Waits for a machine to reach a status.
 
 use std::{
     future::Future,
@@ -30,19 +30,20 @@ impl MachineHandle {
     /// Waits until the machine is Deployed.
     ///
     /// # Errors
-    /// [`FailedState`](crate::ErrorKind::FailedState) with the server's reason if the deployment failed, was aborted, or the
-    /// machine is being released; [`Timeout`](crate::ErrorKind::Timeout) with the last status;
-    /// [`Cancelled`](crate::ErrorKind::Cancelled); those of [`MachineHandle::get`].
+    /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from MAAS, if the deployment failed or was
+    /// aborted, or the machine is being released. [`Timeout`](crate::ErrorKind::Timeout), with the last status, if the
+    /// wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if the wait is cancelled. Also the errors of
+    /// [`MachineHandle::get`].
     pub async fn wait_deployed(&self, options: &WaitOptions) -> Result<Machine, Error> {
         let began = AtomicBool::new(false);
         self.wait("deployed", options, |status| deployed(status, &began))
             .await
     }
 
-    /// Waits until the machine is Ready, e.g. after commissioning.
+    /// Waits until the machine is Ready, for example after commissioning.
     ///
     /// # Errors
-    /// As [`MachineHandle::wait_deployed`].
+    /// The same errors as [`MachineHandle::wait_deployed`].
     pub async fn wait_ready(&self, options: &WaitOptions) -> Result<Machine, Error> {
         self.wait("ready", options, |status| {
             arrived(status, NodeStatus::Ready)
@@ -50,22 +51,23 @@ impl MachineHandle {
         .await
     }
 
-    /// Waits until the machine's tests are over, and commissioning before them. It then has the status that it had, or is Ready. The default of the
-    /// timeout is 2 days: each script has a limit of its own in MAAS.
+    /// Waits until commissioning and hardware tests have finished. The machine is then Ready or back in its previous
+    /// status. The default timeout is 2 days, because MAAS enforces a time limit on each script.
     ///
     /// # Errors
-    /// As [`MachineHandle::wait_deployed`]; the reason names the tests that failed, with their last lines.
+    /// The same errors as [`MachineHandle::wait_deployed`]. The message names the failed tests and includes their last
+    /// lines of output.
     pub async fn wait_tested(&self, options: &WaitOptions) -> Result<Machine, Error> {
         let mut options = options.clone();
         options.timeout = options.timeout.or(Some(LONGEST));
         self.wait("tested", &options, tested).await
     }
 
-    /// Waits until the machine has been given back. `None` if it is gone, as a virtual machine is that MAAS composed
-    /// for the allocation. While its disks are erased the default of the timeout is 2 days.
+    /// Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
+    /// that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
     ///
     /// # Errors
-    /// As [`MachineHandle::wait_deployed`].
+    /// The same errors as [`MachineHandle::wait_deployed`].
     pub async fn wait_released(&self, options: &WaitOptions) -> Result<Option<Machine>, Error> {
         let erasing = |status| match released(status) {
             // Zeros on a large disk take more than a day.
@@ -88,10 +90,11 @@ impl MachineHandle {
         }
     }
 
-    /// Waits until the machine has this status.
+    /// Waits until the machine has the given status.
     ///
     /// # Errors
-    /// As [`MachineHandle::wait_deployed`]; any other failed status, Broken and Missing end the wait.
+    /// The same errors as [`MachineHandle::wait_deployed`]. The wait also fails on any other failure status, and on
+    /// Broken or Missing.
     pub async fn wait_status(
         &self,
         status: NodeStatus,
@@ -101,11 +104,13 @@ impl MachineHandle {
             .await
     }
 
-    /// Waits until the machine is on, or off. The power controller is asked each time.
+    /// Waits until the machine reaches the given power state. Each poll queries the BMC.
     ///
     /// # Errors
-    /// [`Timeout`](crate::ErrorKind::Timeout) with the last state, [`Cancelled`](crate::ErrorKind::Cancelled);
-    /// [`FailedState`](crate::ErrorKind::FailedState) for a machine whose power is manual; those of [`MachineHandle::query_power_state`].
+    /// [`Timeout`](crate::ErrorKind::Timeout), with the last power state, if the wait times out.
+    /// [`Cancelled`](crate::ErrorKind::Cancelled) if the wait is cancelled.
+    /// [`FailedState`](crate::ErrorKind::FailedState) if the power type is `manual`. Also the errors of
+    /// [`MachineHandle::query_power_state`].
     pub async fn wait_power(
         &self,
         state: PowerState,

@@ -1,4 +1,4 @@
-//! What happens to machines, as it happens.
+//! Watches machines for changes.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -24,30 +24,30 @@ const RESTART: Duration = Duration::from_secs(15 * 60);
 /// So many system ids fit into a request.
 pub(super) const IDS: usize = 250;
 
-/// What happened to a machine.
+/// The kind of change that a watch reports.
 #[open_enum]
 pub enum ChangeKind {
-    /// It was there when the watch began.
+    /// The machine matched the filter when the watch started.
     #[default]
     Present = "present",
-    /// The filter lets it through now.
+    /// The machine has started to match the filter.
     Added = "added",
-    /// It is another one than before.
+    /// The machine has changed since it was last reported.
     Changed = "changed",
-    /// The filter does not let it through any more, or it is gone.
+    /// The machine no longer matches the filter, or was deleted.
     Removed = "removed",
 }
 
-/// Something that happened to a machine.
+/// A change to a machine, as reported by a watch.
 #[model(key = "system_id")]
 pub struct MachineChange {
-    /// What happened.
+    /// The kind of change.
     pub kind: ChangeKind,
-    /// The machine's system id.
+    /// The system ID of the machine.
     pub system_id: String,
-    /// Its host name, as it was last.
+    /// The last known hostname of the machine.
     pub hostname: String,
-    /// The machine as it is now; `None` if it was removed.
+    /// The current state of the machine, or `None` if it was removed.
     pub machine: Option<Machine>,
 }
 
@@ -154,13 +154,15 @@ impl Watched {
 
 #[calls(noun = "machine", part = "watch")]
 impl Machines {
-    /// The machines that the filter lets through, and then everything that happens to them, without end.
+    /// Watches the machines that match the filter. Yields the current machines first, and then every change,
+    /// indefinitely.
     ///
-    /// A change of a status is seen after some 5 s, any other within 2 minutes. It costs the server little, however many
-    /// machines there are. A region that restarts meanwhile is waited for.
+    /// Status changes appear after about 5 seconds, and other changes within 2 minutes. The load on MAAS is low
+    /// regardless of the number of machines. The watch survives a restart of the region controller.
     ///
     /// # Errors
-    /// Those of [`Machines::list`], in place of an element; then the watch has ended. If the region does not answer, that is after 15 minutes.
+    /// Yields an error from [`Machines::list`] in place of an item, which ends the watch. If MAAS is unreachable, the
+    /// watch retries for 15 minutes first.
     #[paged_by(changes)]
     pub fn watch(&self, filter: &MachineFilter) -> Pager<MachineChange> {
         let (machines, filter) = (self.clone(), filter.clone());
