@@ -116,7 +116,7 @@ def test_an_empty_list_means_none_and_never_all(bed: testbed.Testbed, client: ma
 def test_signatures_are_real() -> None:
     shown = inspect.signature(maas.MachineHandle.deploy)
     assert "distro_series: 'str | None' = None" in str(shown) and "options" not in shown.parameters
-    assert "The release: `jammy`" in (inspect.getdoc(maas.MachineHandle.deploy) or "")
+    assert "The OS release to deploy" in (inspect.getdoc(maas.MachineHandle.deploy) or "")
     assert str(inspect.signature(maas.AsyncMachines.list)).startswith("(self, *, hostname: 'str | Sequence[str]' = ANY, ")
     assert "max_in_flight" in inspect.signature(maas.Client).parameters
     assert str(inspect.signature(maas.MachineHandle.call)).endswith("**fields: 'Any') -> 'Any'")

@@ -82,7 +82,7 @@ async fn commands_are_understood_as_other_programs_taught_them() {
         ),
         ("maas machines list --json", "\"hostname\": \"node01\""),
         // Help.
-        ("maas machine help deploy", "Begin to deploy the machine"),
+        ("maas machine help deploy", "Start deploying"),
         ("maas machines --help", "List machines"),
         ("version", "palette-maas "),
     ] {
