@@ -1,6 +1,7 @@
 //! A region in a file, from which `simulate --like` makes the same one.
 
 mod aliases;
+mod allowlist;
 mod anonymous;
 mod public;
 
@@ -65,6 +66,7 @@ pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), S
         let answer = maas.call(Method::GET, path, &Fields::new(), None).await?;
         let mut objects: Vec<Map<String, Value>> = serde_json::from_slice(answer.body())
             .map_err(|error| Error::decode(format!("{path}: {error}")))?;
+        objects.iter_mut().for_each(allowlist::retain_allowed);
         if path == "fabrics/" {
             region.insert("vlans/", take_vlans(&mut objects));
         }
@@ -102,6 +104,7 @@ struct Machine {
 
 impl From<Map<String, Value>> for Machine {
     fn from(mut fields: Map<String, Value>) -> Self {
+        allowlist::retain_allowed(&mut fields);
         name_agent(&mut fields);
         let interfaces = fields.get("interface_set").and_then(Value::as_array);
         let numbers = interfaces.into_iter().flatten();
