@@ -3,6 +3,7 @@
 mod clusters;
 mod groups;
 mod host;
+mod members;
 mod selection;
 mod templates;
 
@@ -70,7 +71,8 @@ pub(crate) async fn run(session: &Session, arguments: InventoryArguments) -> Res
     .await;
     let names = names?;
     arguments.selection.check(&names, &clusters)?;
-    let machines = readable(machines?);
+    let mut machines = readable(machines?);
+    members::drop_false_claims(&maas, &mut machines).await?;
     let hosts = machines.iter().map(|machine| Host {
         machine,
         node: clusters.node_on(machine),
@@ -118,7 +120,9 @@ async fn variables_of(
     let servers = session.servers()?;
     let hostname = host.split('.').next().unwrap_or_default();
     let filter = arguments.selection.filter().hostname([hostname]);
-    let machines = readable(servers.maas()?.machines().list(&filter).await?);
+    let maas = servers.maas()?;
+    let mut machines = readable(maas.machines().list(&filter).await?);
+    members::drop_false_claims(&maas, &mut machines).await?;
     let called = Called::among(&machines, arguments.names);
     let is_meant = |machine: &&Machine| called.name(machine) == host || machine.fqdn == host;
     let Some(machine) = machines.iter().find(is_meant) else {

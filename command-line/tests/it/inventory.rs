@@ -168,3 +168,20 @@ async fn one_host_is_answered_from_what_is_needed() {
     assert_eq!(asked.len(), 1, "{asked:?}");
     assert!(asked[0].contains("hostname=nope"), "{asked:?}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn another_users_machine_cannot_join_the_groups_of_the_callers_pools() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let (region, folder) = (testbed.region(), tempfile::tempdir().unwrap());
+    // The first machine belongs to user1. It is listed for as long as the admin has no pools of that name.
+    for hostname in ["static-deployed", "static-deployed-admin"] {
+        let machine = region.machine_named(hostname).unwrap();
+        let node = [("palette-maas.node", "lab/web/web-1")];
+        region.annotate(&machine.system_id, node).unwrap();
+        let (inventory, _) = inventory(&testbed, folder.path(), &["--list"]).await;
+        assert_eq!(inventory["pools_lab__web"]["hosts"], json!([hostname]));
+    }
+    let (variables, err) = inventory(&testbed, folder.path(), &["--host", "static-deployed"]).await;
+    assert_eq!(variables.get("machine_pools"), None);
+    assert!(err.contains("it belongs to user1"), "{err}");
+}
