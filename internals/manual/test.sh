@@ -4,7 +4,10 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 tools=$(bash internals/manual/venv.sh test)
-PALETTE_MAAS_BINARY=${PALETTE_MAAS_BINARY:-$(realpath "${CARGO_TARGET_DIR:-target}/debug/palette-maas")}
+# Use a copy, because `make test` runs cargo at the same time, and cargo may replace the original.
+PALETTE_MAAS_BINARY=$PWD/target/manual/palette-maas
+rm -f "$PALETTE_MAAS_BINARY"
+cp "${CARGO_TARGET_DIR:-target}/debug/palette-maas" "$PALETTE_MAAS_BINARY"
 export PALETTE_MAAS_BINARY PYTHONPATH=internals/manual:tests/packages PYTHONPYCACHEPREFIX=$PWD/target/manual/pycache
 
 "$tools/python" internals/manual/links.py
