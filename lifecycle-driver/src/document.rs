@@ -1,7 +1,7 @@
 //! Parses YAML into the engine's document types, and records the line and column of every value.
 //!
 //! ```
-//! # mod palette_maas { pub use {lifecycle_driver as driver}; }
+//! # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
 //! use palette_maas::driver::document;
 //!
 //! let text = "name: demo\nsize: three\n";

@@ -2,7 +2,7 @@
 //! progress.
 //!
 //! ```no_run
-//! # mod palette_maas { pub use {lifecycle_driver as driver, maas_client as maas, palette_client as palette}; }
+//! # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, palette_client as palette}; }
 //! # async fn example() -> Result<(), Box<dyn std::error::Error>> {
 //! use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
 //! use palette_maas::{maas, palette};

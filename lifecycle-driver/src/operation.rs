@@ -28,7 +28,7 @@ type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 /// Dropping it stops it immediately. [`Operation::left`] lists the resources that would be left behind.
 ///
 /// ```
-/// # mod palette_maas { pub use {lifecycle_driver as driver, sdk_transport::Error}; }
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, sdk_transport::Error}; }
 /// use palette_maas::Error;
 /// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
 ///
@@ -46,7 +46,10 @@ type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 /// #     std::env::set_current_dir("../examples")?;
 /// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
 /// #     let (now, timer) = (bed.clock(), bed.clock());
-/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| timer.sleep(duration));
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| {
+/// #         let timer = timer.clone();
+/// #         async move { timer.sleep(duration).await }
+/// #     });
 /// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
 /// #     let palette = palette_client::Client::builder(bed.palette_url()).api_key(bed.palette_api_key());
 /// #     let palette = palette.project("Default").clock(clock.clone()).build()?;

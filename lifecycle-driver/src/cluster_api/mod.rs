@@ -75,7 +75,7 @@ impl<P: AsRef<Path>> From<P> for ManagementCluster {
 /// and stateless: each call reads the current state from the management cluster and from MAAS.
 ///
 /// ```no_run
-/// # mod palette_maas { pub use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
 /// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
 /// use palette_maas::{Error, maas};
 ///

@@ -13,7 +13,7 @@ use crate::{Problem, Written};
 /// A cluster document that was read from a file. Errors refer to the lines of the file, even after you edit the fields.
 ///
 /// ```no_run
-/// # mod palette_maas { pub use {lifecycle_driver as driver}; }
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
 /// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
 /// use palette_maas::driver::{ApplyOptions, ClusterFile};
 ///

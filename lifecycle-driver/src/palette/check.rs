@@ -12,7 +12,7 @@ impl Driver {
     /// possible.
     ///
     /// ```no_run
-    /// # mod palette_maas { pub use {lifecycle_driver as driver}; }
+    /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
     /// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
     /// use palette_maas::driver::ClusterFile;
     ///

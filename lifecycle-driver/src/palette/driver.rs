@@ -18,7 +18,7 @@ use crate::agreement::{Bounds, bounds_setters};
 /// Palette.
 ///
 /// ```
-/// # mod palette_maas { pub use {lifecycle_driver as driver, maas_client as maas, palette_client as palette, sdk_transport::Error}; }
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, palette_client as palette, sdk_transport::Error}; }
 /// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
 /// use palette_maas::{Error, maas, palette};
 ///
@@ -35,7 +35,10 @@ use crate::agreement::{Bounds, bounds_setters};
 /// #     std::env::set_current_dir("../examples")?;
 /// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
 /// #     let (now, timer) = (bed.clock(), bed.clock());
-/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| timer.sleep(duration));
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| {
+/// #         let timer = timer.clone();
+/// #         async move { timer.sleep(duration).await }
+/// #     });
 /// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
 /// #     let palette = palette_client::Client::builder(bed.palette_url()).api_key(bed.palette_api_key());
 /// #     let palette = palette.project("Default").clock(clock.clone()).build()?;

@@ -52,7 +52,7 @@ impl Driver {
     /// The result shows whether the change is feasible, which nodes it replaces, and whether that needs approval.
     ///
     /// ```no_run
-    /// # mod palette_maas { pub use {lifecycle_driver as driver}; }
+    /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
     /// # async fn example(driver: lifecycle_driver::Driver, document: lifecycle_core::spec::ClusterDocument) -> Result<(), sdk_transport::Error> {
     /// use palette_maas::driver::ApplyOptions;
     ///

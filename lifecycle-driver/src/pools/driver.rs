@@ -18,7 +18,7 @@ use crate::{NodeSeen, WatchOptions};
 /// The driver is cheap to clone and stateless: each call reads the current state from MAAS.
 ///
 /// ```
-/// # mod palette_maas { pub use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
 /// use palette_maas::driver::{PoolDriver, PoolsFile};
 /// use palette_maas::{Error, maas};
 ///
@@ -34,7 +34,10 @@ use crate::{NodeSeen, WatchOptions};
 /// #     std::env::set_current_dir("../examples")?;
 /// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
 /// #     let (now, timer) = (bed.clock(), bed.clock());
-/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| timer.sleep(duration));
+/// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| {
+/// #         let timer = timer.clone();
+/// #         async move { timer.sleep(duration).await }
+/// #     });
 /// #     let maas = maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
 /// #     let maas = maas.clock(clock).build()?;
 /// #     Ok(deploy_pools(maas).await?)

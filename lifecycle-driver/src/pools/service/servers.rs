@@ -25,7 +25,7 @@ use crate::{Agreement, Operation, WatchOptions};
 /// running cluster.
 ///
 /// ```no_run
-/// # mod palette_maas { pub use {lifecycle_driver as driver}; }
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
 /// # async fn example(driver: lifecycle_driver::ClusterApiDriver) -> Result<(), sdk_transport::Error> {
 /// use palette_maas::driver::pools::ServiceOptions;
 ///
