@@ -48,6 +48,18 @@ pub(crate) fn hooked(driver: AnyDriver, hooks: &Hooks) -> AnyDriver {
     AnyDriver::Pools(pools)
 }
 
+/// The program of a hook command, for errors. Its arguments and variable assignments may contain secrets.
+fn without_arguments(command: &str) -> String {
+    let is_plain = |letter: char| letter.is_alphanumeric() || "/\\.:_-~".contains(letter);
+    let command = command.trim();
+    let program = command.split_whitespace().next().unwrap_or_default();
+    match program.chars().all(is_plain) {
+        true if program == command => program.to_owned(),
+        true => format!("{program} …"),
+        false => "…".to_owned(),
+    }
+}
+
 /// Runs a command in a shell, which finds the machine in its environment.
 pub(crate) async fn run_for(command: String, machine: NodeSeen) -> Result<(), Error> {
     let mut process = shell::running(&command);
@@ -57,6 +69,7 @@ pub(crate) async fn run_for(command: String, machine: NodeSeen) -> Result<(), Er
         .env("MACHINE_POOL", machine.pool)
         .env("MACHINE_ID", machine.uid)
         .stdin(Stdio::null());
+    let command = without_arguments(&command);
     let failed = |why: String| Err(Error::refused("E_HOOK_FAILED", why));
     match tokio::task::spawn_blocking(move || shell::status_and_last_errors(process)).await {
         Ok(Ok((status, _))) if status.success() => Ok(()),
@@ -233,4 +246,20 @@ fn rows(name: &str, look: &Look) -> Vec<Row> {
         }
     });
     rows.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::without_arguments;
+
+    #[test]
+    fn hook_errors_omit_arguments_and_variables() {
+        for (command, shown) in [
+            ("./drain.sh", "./drain.sh"),
+            ("curl -u admin:hunter2 localhost", "curl …"),
+            ("TOKEN=hunter2 ./drain.sh", "…"),
+        ] {
+            assert_eq!(without_arguments(command), shown);
+        }
+    }
 }

@@ -1,6 +1,8 @@
 //! Starts the simulated MAAS and Palette servers and prints their URLs.
 
-use std::path::PathBuf;
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
@@ -10,42 +12,54 @@ use serde_json::{Map, Value};
 use testbed::Testbed;
 use tracing_subscriber::{filter::Targets, layer::SubscriberExt, util::SubscriberInitExt};
 
-/// A simulated MAAS region and Palette on loopback, with a simulated clock.
+/// Run a simulated MAAS region and Palette on loopback, with a simulated clock.
 ///
-/// Prints the addresses and keys as `NAME=value` lines, then serves until Ctrl-C. Control (clock, faults, history, reset, leftovers) is at /_testbed/ on the same port.
+/// Prints the URLs and API keys as `NAME=value` lines, then runs until you press Ctrl-C. The control API is at /_testbed/ on the same port.
 #[derive(Parser)]
 #[command(
     version,
     after_help = "Exit codes: 0 stopped by Ctrl-C, 1 could not start, 2 wrong usage."
 )]
 struct Arguments {
-    /// Port on 127.0.0.1; 0 takes any free one
+    /// Port on 127.0.0.1; 0 selects a free port
     #[arg(long, default_value_t = 0)]
     port: u16,
-    /// Simulated seconds per second
+    /// Simulated seconds per real second
     #[arg(long, default_value_t = 1.0)]
     speed: f64,
-    /// Seed of everything random
+    /// Seed for all random values
     #[arg(long, default_value_t = 0)]
     seed: u64,
-    /// Simulated instant at the start, such as 2026-01-01T00:00:00Z; now if absent
+    /// Simulated start time, such as 2026-01-01T00:00:00Z [default: now]
     #[arg(long)]
     start: Option<Timestamp>,
-    /// So many machines: copies of the recorded ones fill the region up
+    /// Minimum number of machines; the region is filled with copies of the recorded machines
     #[arg(long, default_value_t = 0)]
     machines: usize,
-    /// JSON file with further objects of the region, by the paths of their lists: {"zones/": [{"name": "attic"}]}
+    /// JSON file with additional MAAS objects, keyed by API path: {"zones/": [{"name": "attic"}]}
     #[arg(long)]
     objects: Option<PathBuf>,
-    /// Have the machines work that fail in the recorded region, the rack controller serve DHCP, and images come from MAAS's usual source
+    /// Start without the recorded faults: all machines work, the rack controller can serve DHCP, and a boot source exists
     #[arg(long)]
     healthy: bool,
-    /// Start with the simulated clock standing still
+    /// Start with the simulated clock paused
     #[arg(long)]
     paused: bool,
-    /// Serve HTTPS with a certificate of its own authority; the line SSL_CERT_FILE names its file
+    /// Serve HTTPS with a generated CA, whose file is printed as SSL_CERT_FILE
     #[arg(long)]
     tls: bool,
+}
+
+/// Reads the file of `--objects`, which may have up to 32 MiB.
+fn read_objects(path: &Path) -> io::Result<Vec<u8>> {
+    const LIMIT: u64 = 32 << 20;
+    let mut file = File::open(path)?.take(LIMIT + 1);
+    let mut bytes = Vec::new();
+    file.read_to_end(&mut bytes)?;
+    match file.limit() {
+        0 => Err(io::Error::other("the file exceeds the limit of 32 MiB")),
+        _ => Ok(bytes),
+    }
 }
 
 #[tokio::main]
@@ -74,7 +88,7 @@ async fn main() -> ExitCode {
         builder = builder.start_time(start);
     }
     if let Some(file) = &arguments.objects {
-        let objects = std::fs::read(file).map_err(|error| error.to_string());
+        let objects = read_objects(file).map_err(|error| error.to_string());
         let objects = objects.and_then(|text| {
             serde_json::from_slice::<Map<String, Value>>(&text).map_err(|error| error.to_string())
         });
