@@ -1,123 +1,126 @@
 // Made by `make generate` from the types of lifecycle-core.
 
 /**
- * One thing for the host to do.
+ * One operation for the caller to execute, such as allocating a machine or draining a node.
  *
- * The host carries it out iff no pending action has the same id and the `Guard` holds at that moment. Every action is safe to repeat
- * under its guard. The id is `"{cluster}/{pool}/{node}/{verb}"`, `-` standing for a missing part and the system id for a missing node.
+ * Execute the action only if no pending action has the same `id` and its `Guard` holds at that moment. An action is
+ * safe to repeat as long as its guard holds.
  */
 export type Action = {
-  /** How many times it was tried, for people. */
+  /** Attempt number, starting at 1. For display only. */
   attempt: number;
-  /** When it may be done; absent: always. */
+  /** Preconditions to check immediately before executing the action. An action without a guard is unconditional. */
   guard?: Guard | null;
-  /** `"{cluster}/{pool}/{node}/{verb}"`. */
+  /**
+   * Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+   * without a node, the node part is the MAAS system ID.
+   */
   id: string;
 } & ({
-  /** Node that it becomes. */
+  /** Name of the node that will run on the machine. */
   node: string;
-  /** Machine. */
+  /** MAAS system ID of the machine to allocate. */
   system_id: string;
   verb: 'allocate';
-  /** Its zone. */
+  /** MAAS availability zone of the machine. */
   zone: string;
 } | {
-  /** Its part in the cluster. */
+  /** Whether the node initializes the control plane, joins the control plane or joins as a worker. */
   mode: DeployMode;
-  /** Node. */
+  /** Name of the node to deploy. */
   node: string;
-  /** What it is made from. */
+  /** Revision (configuration hash) to deploy. */
   revision: string;
-  /** Machine. */
+  /** MAAS system ID of the machine to deploy. */
   system_id: string;
   verb: 'deploy';
 } | {
-  /** Cluster. */
+  /** Name of the cluster or gateway that the timestamp belongs to. */
   cluster: string;
-  /** Fact. */
+  /** Which timestamp to store. */
   field: RecordField;
-  /** Node, for `joined_ms`. */
+  /** Name of the node that the timestamp belongs to. Only set for `joined_ms`. */
   node?: string | null;
-  /** Moment. */
+  /** The timestamp, in milliseconds since the Unix epoch. */
   value: number;
   verb: 'record';
 } | {
-  /** Node. */
+  /** Name of the node to add. */
   node: string;
   verb: 'attach_endpoint';
 } | {
-  /** Node. */
+  /** Name of the node to remove. */
   node: string;
   verb: 'detach_endpoint';
 } | {
-  /** Until when. */
+  /** Deadline for the drain, in milliseconds since the Unix epoch. */
   deadline_ms: number;
-  /** Node. */
+  /** Name of the node to drain. */
   node: string;
   verb: 'drain';
 } | {
-  /** Node. */
+  /** Name of the node to uncordon. */
   node: string;
   verb: 'cancel_drain';
 } | {
-  /** From this node. */
+  /** Name of the node that is the current etcd leader. */
   from: string;
-  /** To this node. */
+  /** Name of the node that becomes the etcd leader. */
   to: string;
   verb: 'move_etcd_leader';
 } | {
-  /** What it is. */
+  /** Whether the member is a voter or a learner. */
   kind: MemberKind;
-  /** Member. */
+  /** ID of the etcd member to remove. */
   member_id: string;
   verb: 'remove_etcd_member';
 } | {
-  /** How its disks are erased. */
+  /** How to erase the machine's disks. */
   erase: Erase;
-  /** Machine. */
+  /** MAAS system ID of the machine to release. */
   system_id: string;
   verb: 'release';
 } | {
-  /** Node. */
+  /** Name of the node to delete. */
   node: string;
   verb: 'delete_node_object';
 } | {
-  /** Node. */
+  /** Name of the node whose machine to power on. */
   node: string;
   verb: 'power_on';
 } | {
-  /** Node. */
+  /** Name of the node whose machine to power-cycle. */
   node: string;
   verb: 'power_cycle';
 } | {
-  /** What they hash to. */
+  /** Hash of the new labels and taints. */
   inplace_revision: string;
-  /** Node. */
+  /** Name of the node to update. */
   node: string;
   verb: 'apply_in_place';
 } | {
-  /** Cluster or gateway. */
+  /** Name of the deleted cluster or gateway. */
   cluster: string;
-  /** By a force delete. */
+  /** Whether this is the result of a force delete. */
   forced: boolean;
-  /** Machines left behind. */
+  /** MAAS system IDs of the machines that were not released. */
   orphans: string[];
   verb: 'finish_deleted';
 } | {
-  /** About what. */
+  /** Details of the notification, such as the machine's system ID. */
   args: Record<string, unknown>;
-  /** What. */
+  /** Type of the notification, such as `SuggestMarkBroken` or `PendingStuck`. */
   code: string;
   verb: 'notify';
 } | {
   verb: 'unknown';
 });
 
-/** An accepted request. */
+/** The result of an accepted request: the new desired state and any warnings. */
 export interface Admission {
-  /** What is wanted now. */
+  /** The desired state with the request applied. Store it as `World.desired`. */
   desired: Desired;
-  /** What should be known. */
+  /** Warnings that did not prevent the request from being accepted. */
   warnings: Finding[];
 }
 
@@ -137,6 +140,8 @@ export interface Agreement {
   place: Place;
   /** What is done. */
   purpose: Purpose;
+  /** System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready. */
+  staying?: string[];
   /** How many machines may be taken for which pool, whichever these are. */
   taken: Record<string, number>;
   /** Of a cluster or a gateway that exists: its id. */
@@ -147,17 +152,17 @@ export interface Agreement {
   version: number;
 }
 
-/** The same request done otherwise. */
+/** Summary of a preview of the same request with a different strategy or one more spare machine. */
 export interface Alternative {
-  /** What is changed. */
+  /** How this alternative differs from the requested plan. */
   change: Change;
-  /** How long, at the medians. */
+  /** Estimated duration in seconds, if every step takes its median time. */
   duration_p50_s: number;
-  /** Whether it comes to its end. */
+  /** Whether this alternative reaches the desired state. */
   feasible: boolean;
-  /** Fewest nodes available at any time, by `"cluster/pool"`. */
+  /** Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`. */
   min_available: Record<string, number>;
-  /** Most machines held at once, by `"cluster/pool"`. */
+  /** Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`. */
   peak_machines: Record<string, number>;
 }
 
@@ -201,33 +206,36 @@ export interface AppliedPools {
 /** CPU architecture of a pool's machines. */
 export type Arch = 'amd64' | 'arm64';
 
-/** Backups of the cluster's objects and volumes. */
+/** Settings for scheduled backups of the cluster's Kubernetes objects and volumes. */
 export interface BackupPolicy {
-  /** Back up persistent volumes too. */
+  /** Also back up persistent volumes. Default: `false`. */
   include_all_disks?: boolean;
-  /** Whether objects outside of namespaces are included. */
+  /**
+   * Whether to back up cluster-scoped resources: `always`, `never`, or `auto` for only those related to the
+   * backed-up objects. Default: `auto`.
+   */
   include_cluster_resources?: IncludeClusterResources;
   /** Name of the backup location in Palette. */
   location: string;
-  /** Namespaces to back up; empty: all. */
+  /** Namespaces to back up. Default: all namespaces. */
   namespaces?: string[];
-  /** What the names of backups begin with. */
+  /** Prefix for backup names. */
   prefix?: string | null;
-  /** When a backup is made. */
+  /** Cron schedule for the backups. */
   schedule: Schedule;
-  /** How long a backup is kept, in hours. */
+  /** Retention period of each backup, in hours. Minimum: 1. */
   ttl_hours: number;
 }
 
-/** Whether a cluster finds its machines, pool by pool. */
+/** Result of `check_capacity`: whether there are enough free machines for each pool of a cluster. */
 export interface CapacityReport {
-  /** Every pool gets all it needs. */
+  /** Whether every pool can get all the machines that it needs. */
   enough: boolean;
-  /** The control plane first, then the workers as they are listed. */
+  /** Result for each pool: the control plane first, then the worker pools in order. */
   pools: PoolCapacity[];
 }
 
-/** What an alternative changes. */
+/** How an alternative plan differs from the requested one. */
 export type Change = 'other_strategy' | 'one_more_spare';
 
 /** One row of the preflight. */
@@ -256,11 +264,14 @@ export interface Choice {
   value: unknown;
 }
 
-/** The cloud account through which Palette reaches MAAS. MAAS's address and key are never written here. */
+/**
+ * Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
+ * document.
+ */
 export interface CloudAccount {
-  /** Name of the private cloud gateway behind which MAAS is reached. */
+  /** Name of the Private Cloud Gateway through which Palette reaches MAAS. */
   gateway: string;
-  /** Name of the account; it is created if there is none. */
+  /** Name of the cloud account. The account is created if it does not exist. */
   name: string;
 }
 
@@ -306,98 +317,117 @@ export type ClusterChange = {
 };
 
 /**
- * A cluster as a user describes it.
+ * Desired configuration of a Kubernetes cluster on MAAS machines: the contents of `cluster.yaml`.
  *
- * Only data: what MAAS and Palette have to know about the cluster. `examples/cluster.yaml` explains every field.
+ * The document defines a control plane, worker pools and network ranges. Its `managed_by` field selects Palette or
+ * Cluster API to create and update the cluster. It contains no credentials. See `examples/cluster.yaml` for a
+ * commented example.
  */
 export interface ClusterDocument {
   /**
-   * Kubernetes manifests that the new cluster gets, its network plugin above all: files beside the document, or the text itself if it has
-   * several lines. For Cluster API; with Palette the cluster profile has them.
+   * Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is a path relative to the
+   * document, or inline multi-line YAML. Cluster API only: with Palette, add packs to the cluster profile instead.
+   * Default: none.
    */
   addons?: string[];
-  /** The cloud account that Palette uses to reach MAAS. Needed when Palette carries the cluster out. */
+  /** Palette cloud account that gives access to MAAS. Required when `managed_by` is `palette`. */
   cloud_account?: CloudAccount | null;
-  /** The cluster profile and what is changed in its packs. Needed when Palette carries the cluster out. */
+  /** Palette cluster profile to deploy, with optional pack overrides. Required when `managed_by` is `palette`. */
   cluster_profile?: ClusterProfile | null;
-  /** The control-plane pool. */
+  /** Size, machine constraints and update settings of the control plane. */
   control_plane: ControlPlaneDocument;
-  /** What the cluster is for. */
+  /** Free-text description of the cluster. */
   description?: string | null;
-  /** DNS domain of the machines in MAAS. It cannot change later. */
+  /** MAAS DNS domain of the cluster's machines. Cannot be changed after the cluster is created. */
   domain: string;
-  /** Management features. */
+  /** Palette management features: OS patching, scans and backups. All are disabled by default. */
   features?: Features;
   /**
-   * Image as MAAS names it (`ubuntu/jammy`, `custom/golden`). When Palette carries the cluster out, the profile's OS pack decides. Cluster API
-   * needs an image with Kubernetes.
+   * MAAS image to deploy, such as `ubuntu/jammy` or `custom/golden`. Cluster API requires an image that includes
+   * Kubernetes. With Palette, the OS pack of the cluster profile selects the image.
    */
   image?: string | null;
-  /** Kubernetes version of the nodes, as in the profile: lets version rules be checked before anything is sent. */
+  /**
+   * Kubernetes version of the nodes, such as `1.33.4`. Required with Cluster API. With Palette, set it to the
+   * cluster profile's version so that upgrade rules are checked before any request is sent.
+   */
   kubernetes_version?: Version | null;
-  /** Who carries the cluster out: `palette` (default) or `cluster_api` with its provider for MAAS. `engine` is for plans only: nothing here carries that out. */
+  /**
+   * Back end that creates and updates the cluster: `palette`, or `cluster_api` (Cluster API with the MAAS provider).
+   * You can also preview a cluster with `engine`, but not apply it. Default: `palette`.
+   */
   managed_by?: ManagedBy;
-  /** `apply` does not begin if more machines in use would be lost: so many, or a share of those that there are, rounded down. */
+  /**
+   * Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
+   * fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
+   * Default: no limit.
+   */
   max_lost?: Pct | null;
-  /** Name of the cluster: lower-case letters, digits and dashes, at most 63. */
+  /** Name of the cluster: 1 to 63 lowercase letters, digits and dashes. */
   name: string;
-  /** Address ranges. */
+  /** IP address ranges for machines, pods and services. */
   network?: NetworkDocument;
-  /** NTP servers instead of the image's own. */
+  /** NTP servers for the nodes. Default: the servers configured in the image. */
   ntp_servers?: string[];
-  /** Version of this shape: 1, also if it is left out. */
+  /** Version of the document format. Must be 1. Default: 1. */
   schema_version?: number;
-  /** Public SSH keys that may log in to the nodes. */
+  /** Public SSH keys that are authorized to log in to the nodes. Default: none. */
   ssh_keys?: string[];
-  /** Tags of the cluster in Palette: `key:value`, or a bare word. */
+  /** Palette tags for the cluster, each either `key:value` or a single word. Default: none. */
   tags?: string[];
   /**
-   * Names of worker pools in the order in which their outdated nodes are replaced: each after the one before it is done, pools that are not
-   * named last. Absent: Palette chooses, and the engine goes by their names.
+   * Names of worker pools, in the order in which to update them. Each pool starts after the previous one finishes,
+   * and unlisted pools go last. By default, Palette chooses the order and the engine sorts by name.
    */
   update_order?: string[];
   /**
-   * Whether MAAS makes VM hosts of the cluster's servers, on which other clusters have virtual machines (`on_vm_hosts`). Its network plugin has to
-   * leave the servers' own network alone: Cilium does, Calico does not.
+   * Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. The
+   * CNI plugin must not alter the host network: Cilium works, but Calico does not. Default: `false`.
    */
   vm_hosts?: boolean;
-  /** The worker pools. */
+  /** Worker pools of the cluster. Default: none. */
   workers?: WorkerPoolDocument[];
 }
 
-/** Of a cluster or gateway. */
+/** State that the engine remembers about a cluster or gateway. */
 export interface ClusterMemory {
-  /** Since when an observation lacks so much that it is not believed. */
+  /** Time since which the cluster's observations have been too incomplete to trust. */
   doubted_since_ms?: number | null;
-  /** Members that belong to no node, by member id: since when. */
+  /** etcd members that have no node: the time at which each was first seen, keyed by member ID. */
   ghosts?: Record<string, number>;
-  /** A running mass-failure stop. */
+  /** State of the circuit breaker, if many nodes have failed at once. */
   mass_failure?: MassFailure | null;
-  /** Since when it is Deleting or Aborting: starts the force-delete clock. */
+  /** Time at which the cluster began Deleting or Aborting. The 15-minute wait for a force delete starts at this time. */
   terminating_since_ms?: number | null;
 }
 
-/** The record of a cluster or gateway. */
+/** Stored record of a cluster or gateway: its reported state and lifecycle timestamps. */
 export interface ClusterObs {
-  /** When its abort began. */
+  /** Time at which the abort began, in milliseconds since the Unix epoch. */
   abort_started_ms?: number | null;
-  /** When its deletion began. */
+  /** Time at which the deletion began, in milliseconds since the Unix epoch. */
   deletion_started_ms?: number | null;
-  /** The init node's API server has answered once; never taken back. */
+  /** Whether the API server of the first control-plane node has ever responded. Once true, it stays true. */
   initialized?: boolean;
-  /** Palette's message. */
+  /** Status or error message that Palette reports. */
   message?: string | null;
-  /** Machines left behind by a force delete, this cluster's or that of an earlier one of its name. */
+  /**
+   * MAAS system IDs of the machines that a force delete left unreleased, including those of earlier clusters with
+   * the same name.
+   */
   orphans?: string[];
-  /** When all pools were first complete. */
+  /** Time at which all pools were first complete, in milliseconds since the Unix epoch. */
   provisioned_ms?: number | null;
-  /** What its storage has to finish before another node may go, such as `ceph: 12 placement groups degraded`. */
+  /**
+   * Description of a storage rebuild in progress, such as `ceph: 12 placement groups degraded`. While this is set,
+   * the engine drains and releases no further healthy nodes.
+   */
   rebuilding?: string | null;
-  /** The request whose cluster this is the record of: a name may be used again. */
+  /** Request time of the cluster that this record belongs to. It distinguishes clusters that reuse a name. */
   requested_ms?: number | null;
-  /** Palette's state; for an engine-managed cluster only `deleted`. */
+  /** State that Palette reports. For an engine-managed cluster, the only value is `deleted`. */
   state?: string | null;
-  /** When the running update began. */
+  /** Time at which the current update began, in milliseconds since the Unix epoch. */
   update_started_ms?: number | null;
 }
 
@@ -435,59 +465,76 @@ export interface ClusterPreview {
   toString(): string;
 }
 
-/** A cluster profile of Palette, by name or by uid. */
+/** Reference to a Palette cluster profile by name or UID, with optional overrides. */
 export interface ClusterProfile {
-  /** Name of the profile; either this or `uid`. */
+  /** Name of the cluster profile. Set either `name` or `uid`. */
   name?: string | null;
-  /** Pack overrides: values that replace those of the profile. */
+  /** Pack values that override those of the profile for this cluster. Default: none. */
   packs?: PackOverride[];
-  /** Uid of the profile; either this or `name`. */
+  /** UID of the cluster profile. Set either `name` or `uid`. */
   uid?: string | null;
-  /** Values of the profile's variables. */
+  /** Values for the profile's variables, keyed by variable name. Default: none. */
   variables?: Record<string, string>;
-  /** Version of the profile, with `name`; absent: the latest. */
+  /** Version of the cluster profile. Only valid with `name`. Default: the latest version. */
   version?: string | null;
 }
 
-/** A cluster. */
+/**
+ * Desired state of one cluster, in the form that the engine works with.
+ *
+ * A spec contains the cluster's pools and network, and records requests such as a pause or a deletion. Build one in
+ * code, or convert a cluster document with its `plan` method.
+ */
 export interface ClusterSpec {
-  /** When its abort was asked for. */
+  /** Time at which an abort of the cluster's provisioning was requested, in milliseconds since the Unix epoch. */
   abort_requested_ms?: number | null;
-  /** Lets a Palette-managed control plane have 7 nodes. */
+  /** Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. */
   allow_large_control_plane?: boolean;
-  /** Nodes of which somebody has confirmed that they are off. */
+  /** Names of the nodes that an operator has confirmed to be powered off. */
   confirmed_off?: string[];
-  /** Its control plane; absent: machines only. */
+  /** The control-plane pool. Absent for machine pools, which have no control plane. */
   control_plane?: PoolSpec | null;
-  /** When its deletion was asked for. */
+  /** Time at which the cluster's deletion was requested, in milliseconds since the Unix epoch. */
   delete_requested_ms?: number | null;
-  /** How its etcd is run. */
+  /** Where the cluster's etcd runs, and whether its members are observable. Default: `stacked`. */
   etcd?: Etcd;
-  /** An accepted force delete. */
+  /** The accepted force delete request, if there is one. */
   force_delete?: ForceDelete | null;
-  /** Its name, unique among clusters and gateways. */
+  /** Name of the cluster. Must be unique among clusters and gateways. */
   id: string;
-  /** Who carries it out: the engine's host, or Palette or Cluster API (then the engine validates, admits, previews and watches). */
+  /**
+   * Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
+   * status, but returns no actions. Default: `engine`.
+   */
   managed_by?: ManagedBy;
-  /** Where its addresses come from. */
+  /** Subnet and IP address ranges of the cluster. */
   network?: NetSpec;
-  /** Nothing voluntary happens while true. */
+  /** Whether the cluster is paused. The engine does not create, replace or remove nodes of a paused cluster. */
   paused?: boolean;
-  /** The gateway through which it is created and deleted; absent: gateway rules do not apply. */
+  /**
+   * Name of the gateway through which the cluster is created and deleted. If absent, the cluster never waits for a
+   * gateway.
+   */
   pcg_id?: string | null;
-  /** 0 (first) to 9 when machines are short. */
+  /** Priority when clusters compete for machines, from 0 (highest) to 9 (lowest). Default: 5. */
   priority?: number;
-  /** Whether a change that replaces nodes is approved. */
+  /** Approval state of changes that replace nodes. Default: `approved`. */
   repave?: Repave;
-  /** When it was asked for: orders the queue. */
+  /**
+   * Time at which the cluster was requested, in milliseconds since the Unix epoch. Earlier requests are provisioned
+   * first.
+   */
   requested_ms: number;
-  /** When it was last resumed: ends a freeze or a mass-failure stop that began earlier. */
+  /**
+   * Time of the last resume request, in milliseconds since the Unix epoch. It clears any earlier rolling update
+   * suspension or open circuit breaker.
+   */
   resumed_ms?: number | null;
-  /** An earlier cluster bore its name: what is recorded of that one says nothing of this. */
+  /** Whether a deleted cluster had the same name. If so, the engine ignores the observed record of that cluster. */
   reuses_name?: boolean;
-  /** Worker pools whose outdated nodes are replaced in this order, and those of all others afterwards. Absent: by their names. */
+  /** Names of worker pools, in the order in which to update them. Unlisted pools go last, sorted by name. */
   update_order?: string[];
-  /** Its worker pools. */
+  /** The cluster's worker pools. */
   workers?: PoolSpec[];
 }
 
@@ -504,15 +551,15 @@ export interface Comparison {
   planned: Figures;
 }
 
-/** What holds of a cluster beside its state. */
+/** A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines. */
 export interface Condition {
-  /** Its values. */
+  /** Details of the condition, such as the affected node. */
   args: Record<string, unknown>;
-  /** Which. */
+  /** Type of the condition. */
   code: ConditionCode;
 }
 
-/** The conditions. */
+/** Types of status conditions for clusters and gateways. */
 export type ConditionCode = 'Degraded' | 'QuorumLost' | 'EtcdUnknown' | 'EtcdNotObservable' | 'MassFailure' | 'ObservationStale' | 'CapacityShort' | 'RepavePendingApproval' | 'Paused' | 'Frozen' | 'BlockedByPcg' | 'QueuedBehindPcg' | 'MachineLocked' | 'ReturnStuck' | 'CannotRemediate' | 'InvalidSpec' | 'PaletteError' | 'ZoneSkewTolerated' | 'PendingStuck' | 'DrainBlocked' | 'OutOfService' | 'MayStillRun' | 'LeftBehind';
 
 /** A provisioning condition. */
@@ -527,40 +574,61 @@ export interface ConditionSeen {
   status: string;
 }
 
-/** The control-plane pool. */
+/** The `control_plane` section of a cluster document: size, machine constraints and update settings. */
 export interface ControlPlaneDocument {
-  /** Lets Palette run a control plane of 7 nodes. */
+  /** Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. Default: `false`. */
   allow_large_control_plane?: boolean;
-  /** Allow workers on the control plane: its nodes also run workloads. */
+  /** Allow workloads to be scheduled on the control-plane nodes. Default: `false`. */
   allow_workloads?: boolean;
-  /** How long draining a node may take, in seconds. */
+  /** Time allowed for draining a node, in seconds. Palette ignores it. Default: 900. */
   drain_deadline_s?: number;
-  /** How MAAS erases the disks of a released machine. */
+  /**
+   * How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
+   * Palette and Cluster API, the MAAS settings apply. Default: `none`.
+   */
   erase?: Erase;
-  /** Whether the nodes run from memory: nothing is written to their disks. Through Cluster API only; needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1. */
+  /**
+   * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
+   * 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+   */
   in_memory?: boolean;
-  /** Labels of the nodes. */
+  /** Kubernetes labels to set on the pool's nodes. Default: none. */
   labels?: Record<string, string>;
-  /** Which machines it takes. */
+  /** Constraints for allocating the pool's MAAS machines. */
   machines: MachineRequirements;
-  /** No lost node is replaced while more than this many are lost; with 0 none ever is. */
+  /**
+   * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
+   * disables replacement. Only used with Cluster API. Default: `40%`.
+   */
   max_unhealthy?: Pct;
-  /** Name of the pool; its nodes are called `{name}-1`, `{name}-2`, … */
+  /**
+   * Name of the control-plane pool. The engine names its nodes `{name}-1`, `{name}-2` and so on.
+   * Default: `control-plane`.
+   */
   name?: string;
-  /** What happens then. */
+  /**
+   * What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
+   * PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+   */
   on_drain_deadline?: OnDrainDeadline;
-  /** What Expand First does when no spare machine fits. */
+  /**
+   * What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
+   * and Cluster API always wait once the update has started. Default: `wait`.
+   */
   on_no_spare?: OnNoSpare;
   /**
-   * Whether the nodes are virtual machines, which MAAS makes on its VM hosts: as large as `machines` says, with a disk of 60 GB if that says none.
-   * Resource pool, zones and tags are those of the hosts.
+   * Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
+   * with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
    */
   on_vm_hosts?: boolean;
-  /** How outdated nodes are replaced: `expand_first` or, with at least 3 nodes, `contract_first`. */
+  /**
+   * Strategy for replacing outdated nodes: `expand_first`, or `contract_first` (requires at least 3 nodes).
+   * Default: `expand_first`.
+   */
   rolling_update?: Strategy;
-  /** Number of nodes: 1, 3, 5 or 7. */
+  /** Number of control-plane nodes: 1, 3, 5 or 7. */
   size: number;
-  /** Taints of the nodes. */
+  /** Kubernetes taints to set on the pool's nodes. Default: none. */
   taints?: Taint[];
 }
 
@@ -583,19 +651,27 @@ export interface CreatedCluster {
   toString(): string;
 }
 
-/** The engine's answer. */
+/**
+ * The result of `decide`: the actions to execute now, the current status, and the reasons for both.
+ *
+ * Execute `actions` in order, and keep `memory` for the next call. Call `decide` again when the observed state
+ * changes, or at `next_wakeup_ms` at the latest.
+ */
 export interface Decision {
-  /** What to do now, in this order. */
+  /** Actions to execute now, in this order. */
   actions: Action[];
-  /** Oddities of the input. */
+  /** Inconsistencies that the engine found in its input. */
   diagnostics: Diagnostic[];
-  /** Why, and why not, for everything that is not as desired. */
+  /** Explanations of what the engine did or is waiting for, for everything that is not in its desired state. */
   explain: Explain[];
-  /** What to hand in next time. */
+  /** Engine state to pass as `World.memory` in the next call. */
   memory: Memory;
-  /** When to ask again at the latest; absent: when something is observed to change. */
+  /**
+   * Latest time at which to call `decide` again, in milliseconds since the Unix epoch. If absent, call it when the
+   * observed state changes.
+   */
   next_wakeup_ms?: number | null;
-  /** Where everything stands. */
+  /** Current status of every cluster, gateway and pool. */
   status: FleetStatus;
 }
 
@@ -633,30 +709,33 @@ export interface DeletionPreview {
   toString(): string;
 }
 
-/** A node's part in its cluster. */
+/** How a newly deployed node enters its cluster. */
 export type DeployMode = 'init' | 'join_control_plane' | 'join_worker';
 
-/** What is wanted of a whole fleet. `admit` is the only thing that should write it. */
+/**
+ * Desired state of all clusters and gateways. Change it only through `admit`, which validates each
+ * request.
+ */
 export interface Desired {
-  /** Clusters. */
+  /** Specs of all clusters. */
   clusters?: ClusterSpec[];
-  /** Machines that somebody works on: their nodes are emptied and left alone until it is over. */
+  /** Machines that are in maintenance. The engine drains their nodes, and skips them until the maintenance ends. */
   maintenance?: MachineSet[];
-  /** Private cloud gateways. */
+  /** Specs of all Private Cloud Gateways. */
   pcgs?: PcgSpec[];
-  /** The shape's version: 1. */
+  /** Version of this format. Must be 1. */
   schema_version?: number;
 }
 
-/** An oddity of the input. */
+/** An inconsistency that the engine found in its input, such as a duplicate ID. */
 export interface Diagnostic {
-  /** Its values. */
+  /** Details of the inconsistency, such as the affected machine. */
   args: Record<string, unknown>;
-  /** Which. */
+  /** Type of the inconsistency. */
   code: DiagnosticCode;
 }
 
-/** The oddities. */
+/** Types of inconsistency in the engine's input. */
 export type DiagnosticCode = 'ClockWentBackwards' | 'ClockJumpedForward' | 'ClockHwmReset' | 'ObservationFromFuture' | 'Unmanaged' | 'MachineNotListed' | 'TimeInFuture' | 'MachineOwnedTwice' | 'DuplicateId' | 'UnknownPool' | 'LimitExceeded';
 
 /** One figure that is not as planned. */
@@ -673,69 +752,72 @@ export interface Difference {
   toString(): string;
 }
 
-/** A node's drain. */
+/** Observed state of a node's drain. */
 export interface Drain {
-  /** What blocks it: `pdb namespace/name`. */
+  /** What is blocking the drain, such as `pdb namespace/name` for a PodDisruptionBudget. */
   blocker?: string | null;
-  /** Who drains it. */
+  /** Whether the engine or an operator started the drain. */
   by?: DrainBy;
-  /** Which they are: `namespace/name`. */
+  /** Pods that still have to be evicted, as `namespace/name`. */
   pods?: string[];
-  /** Pods still to be evicted. */
+  /** Number of pods that still have to be evicted. */
   pods_left?: number;
-  /** When it began. */
+  /** Time at which the drain began, in milliseconds since the Unix epoch. */
   started_ms?: number | null;
-  /** How far it is. */
+  /** Whether the drain is running, blocked or done. */
   state?: DrainState;
 }
 
-/** Who drains a node. */
+/** Who started a node's drain. */
 export type DrainBy = 'none' | 'engine' | 'operator';
 
-/** How far a drain is. */
+/** Progress of a node's drain. */
 export type DrainState = 'done' | 'blocked' | 'running';
 
-/** How disks are erased at release. */
+/** How MAAS erases a machine's disks when it is released. */
 export type Erase = 'none' | 'quick' | 'secure';
 
-/** How long a full erase takes, from the disks' sizes. */
+/** Disk throughput that is used to estimate how long a full erase takes. */
 export interface EraseRate {
-  /** The deadline is p90, and at least this. */
+  /**
+   * Minimum deadline for an erase, in seconds. The deadline is the larger of this value and the 90th-percentile
+   * duration.
+   */
   deadline_min_s: number;
-  /** MB/s in half of all cases. */
+  /** Median throughput, in MB/s. */
   p50_mb_s: number;
-  /** MB/s reached in nine of ten cases. */
+  /** Throughput that 90% of erases reach, in MB/s. */
   p90_mb_s: number;
 }
 
-/** How a cluster's etcd is run. */
+/** Where a cluster's etcd runs, and whether its members are observable. */
 export type Etcd = 'stacked' | 'external' | 'opaque';
 
-/** A member of etcd. */
+/** Observed state of one etcd member. */
 export interface EtcdMember {
-  /** Whether it answers and is in step. */
+  /** Whether the member is reachable and in sync with the leader. */
   healthy?: Tri;
-  /** Whether it leads. */
+  /** Whether the member is the etcd leader. */
   leader?: boolean;
-  /** Not a voter yet. */
+  /** Whether the member is a learner, which does not vote yet. */
   learner?: boolean;
-  /** Its id. */
+  /** etcd's ID for the member. */
   member_id: string;
-  /** Its name; empty: not started. */
+  /** Name of the member. Empty if the member has not started yet. */
   name?: string;
-  /** The node it runs on. */
+  /** Name of the node that the member runs on. Default: the node with the same name as the member. */
   node?: string | null;
-  /** Its peers' addresses. */
+  /** IP addresses from the member's peer URLs. */
   peer_ips?: string[];
 }
 
-/** What etcd said of itself. */
+/** Observed membership and health of a cluster's etcd. */
 export interface EtcdView {
-  /** When. */
+  /** Time at which etcd was queried, in milliseconds since the Unix epoch. */
   as_of_ms: number;
-  /** Its members. */
+  /** The members that etcd reported. */
   members?: EtcdMember[];
-  /** Whether it answered. */
+  /** Whether etcd responded to the query. */
   reachable?: boolean;
 }
 
@@ -848,39 +930,39 @@ export type Event = {
   kind: 'difference';
 });
 
-/** Why a machine is not to be taken, and for how long. */
+/** A temporary ban on allocating a machine, set by the caller. */
 export interface Exclusion {
-  /** When it ends. */
+  /** Time at which the exclusion ends, in milliseconds since the Unix epoch. */
   until_ms: number;
-  /** Why, as a sentence goes on: `an operator has removed it`. */
+  /** Reason for the exclusion, as a clause for use in messages, such as `an operator has removed it`. */
   why: string;
 }
 
-/** Why something was done, or not. */
+/** Explains why the engine acted on a cluster, pool or node, or why it did not. */
 export interface Explain {
-  /** What the rule looked at. */
+  /** The values on which the rule based its verdict. */
   facts: Record<string, unknown>;
-  /** Rule and facts in a sentence. */
+  /** Human-readable explanation. */
   message: string;
-  /** Where `docs/engine.md` explains the rule: `CP-12`, `W-e`, `3.5.2b`. */
+  /** ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs. */
   rule: string;
-  /** What the rule does: `replace-outdated-workers`. */
+  /** Descriptive name of the rule, such as `replace-outdated-workers`. */
   rule_name: string;
-  /** `"c1"`, `"c1/cp"` or `"c1/cp/cp-1"`. */
+  /** Path of the cluster, pool or node, such as `c1`, `c1/cp` or `c1/cp/cp-1`. */
   subject: string;
-  /** What would change the verdict. */
+  /** Events or operator actions that would end the wait. */
   unblocks_when: Unblock[];
-  /** What became of it. */
+  /** Whether the engine acted, is waiting, is blocked or declined to act. */
   verdict: Verdict;
 }
 
-/** Management features of a cluster. Each is off when it is left out. */
+/** Palette management features of a cluster. Each feature is disabled unless you set it. */
 export interface Features {
-  /** Backups. */
+  /** Scheduled cluster backups. Default: disabled. */
   backup_policy?: BackupPolicy | null;
-  /** Machine management: patching of the nodes' operating system. */
+  /** OS patching of the nodes. Default: disabled. */
   machine_management?: OsPatching | null;
-  /** Compliance and security scans. */
+  /** Scheduled compliance and security scans. Default: disabled. */
   scan_policy?: ScanPolicy | null;
 }
 
@@ -899,81 +981,95 @@ export interface Figures {
   peak_machines: Record<string, number>;
 }
 
-/** One thing to say about a document or a plan. */
+/** An error or warning about a document, request or plan. */
 export interface Finding {
-  /** The values in the message. */
+  /** The values in the message, in machine-readable form. */
   args: Record<string, unknown>;
-  /** Code. */
+  /** Stable code that identifies the problem, such as `E_CAPACITY`. */
   code: Code;
-  /** What to do. */
+  /** Suggested fix. May be empty. */
   hint: string;
-  /** What is the matter. */
+  /** Human-readable description of the problem. */
   message: string;
-  /** Where: a JSON pointer, empty for the whole. */
+  /**
+   * Location of the problem: a JSON pointer into the input, or a cluster or pool path in a plan. Empty if it
+   * concerns the whole input.
+   */
   path: string;
-  /** Error or warning. */
+  /** Whether the finding is an error or a warning. */
   severity: Severity;
   /** What it says, in words. */
   toString(): string;
 }
 
-/** Where everything stands. */
+/** Status of all clusters and gateways. */
 export interface FleetStatus {
-  /** Clusters. */
+  /** Status of each cluster, keyed by name. */
   clusters: Record<string, Status>;
-  /** Gateways. */
+  /** Status of each Private Cloud Gateway, keyed by name. */
   pcgs: Record<string, Status>;
 }
 
-/** An accepted force delete. */
+/** Record of an accepted force delete request. */
 export interface ForceDelete {
-  /** Who asked. */
+  /** Role of the user who requested the force delete. */
   actor_role: Role;
-  /** Why. */
+  /** Free-text reason for the force delete. */
   reason?: string;
-  /** When it was accepted. */
+  /** Time at which the request was accepted, in milliseconds since the Unix epoch. */
   requested_ms: number;
 }
 
-/** A private cloud gateway as a user describes it: the nodes through which Palette creates and deletes clusters behind a firewall. */
+/**
+ * Desired configuration of a Palette Private Cloud Gateway: the contents of `gateway.yaml`.
+ *
+ * A gateway is a cluster of 1 or 3 nodes inside your network. Palette uses it to create and delete clusters on a MAAS
+ * that is behind a firewall. The document says where to read each secret from, and never contains one.
+ */
 export interface GatewayDocument {
-  /** What the gateway is for. */
+  /** Free-text description of the gateway. */
   description?: string | null;
-  /** DNS domain of the machines in MAAS. */
+  /** MAAS DNS domain of the gateway's machines. */
   domain: string;
-  /** A registry of one's own for the images of the installation; absent: Palette's. */
+  /** Private registry that hosts the installation images. Default: Palette's registry. */
   image_registry?: ImageRegistry | null;
-  /** Kubernetes version of the nodes. */
+  /** Kubernetes version of the gateway nodes, such as `1.33.4`. */
   kubernetes_version?: Version | null;
-  /** How the gateway reaches MAAS. */
+  /** MAAS URL and credentials for the gateway and its cloud account. */
   maas?: MaasAccess | null;
-  /** Patching of the nodes' operating system. */
+  /** OS patching of the gateway nodes. Default: disabled. */
   machine_management?: OsPatching | null;
-  /** Which machines it takes. */
+  /**
+   * Constraints for the MAAS machines of the gateway. Palette requires at least 4 CPU cores, 8192 MiB of memory and
+   * a 60 GiB (65 GB) disk.
+   */
   machines: MachineRequirements;
-  /** Who carries the gateway out: `palette` (default). `engine` is for plans only: nothing here carries that out. */
+  /**
+   * Back end that manages the gateway. You can preview a gateway with `engine`, but not apply it.
+   * Default: `palette`.
+   */
   managed_by?: ManagedBy;
-  /** Name of the gateway: lower-case letters, digits and dashes, at most 63. Clusters and gateways share one set of names. */
+  /** Name of the gateway: 1 to 63 lowercase letters, digits and dashes. Must be unique among clusters and gateways. */
   name: string;
-  /** Address ranges. */
+  /** IP address ranges for machines, pods and services. */
   network?: NetworkDocument;
-  /** Whether all of Palette's own pods are kept on control-plane nodes. */
+  /** Schedule all of Palette's system pods on control-plane nodes. Default: `false`. */
   node_affinity?: boolean;
-  /** NTP servers instead of the image's own. */
+  /** NTP servers for the nodes. Default: the servers configured in the image. */
   ntp_servers?: string[];
-  /** What an upgrade does when no spare machine fits. */
+  /** What an upgrade does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Default: `wait`. */
   on_no_spare?: OnNoSpare;
-  /** How the installation reaches Palette. */
+  /** Palette URL and credentials for the gateway installation. */
   palette?: PaletteAccess | null;
-  /** Proxy of the gateway and of every cluster behind it. */
+  /** HTTP proxy for the gateway and for every cluster that uses the gateway. Default: no proxy. */
   proxy?: Proxy | null;
-  /** Version of this shape: 1, also if it is left out. */
+  /** Version of the document format. Must be 1. Default: 1. */
   schema_version?: number;
-  /** Number of nodes: 1 or 3. It can grow from 1 to 3, never shrink. */
+  /** Number of gateway nodes: 1 or 3. You can scale up from 1 to 3, but not down. */
   size: number;
-  /** Public SSH keys that may log in to the nodes. */
+  /** Public SSH keys that are authorized to log in to the nodes. Default: none. */
   ssh_keys?: string[];
-  /** Where the token of Ubuntu Pro is read from, for nodes that are attached to it. */
+  /** Where to read the Ubuntu Pro token from. Set it to attach the nodes to Ubuntu Pro. */
   ubuntu_pro_token?: SecretSource | null;
 }
 
@@ -1005,47 +1101,51 @@ export type GatewayStep = {
 };
 
 /**
- * When an action may be carried out: every field that is present must hold, judged by the host on what it sees at that moment. If one does
- * not, the action is dropped and reported as `GuardFailed`.
+ * Preconditions of an action, which the caller checks against the current state immediately before executing it.
+ *
+ * Every field that is set must hold. Otherwise, the caller skips the action and reports `GuardFailed`.
  */
 export interface Guard {
-  /** The recorded field is absent (or, for `update_started_ms`, older). */
+  /** The timestamp to record must not be stored yet. For `update_started_ms`, an older stored value is also allowed. */
   field_absent?: boolean;
-  /** At least this many voters are healthy. */
+  /** Minimum number of healthy etcd voters. */
   healthy_now?: number | null;
-  /** This node's member is a healthy voter. */
+  /** The node with this name must be a healthy etcd voter. */
   healthy_voter?: string | null;
-  /** At least this many voters other than the target are healthy. */
+  /** Minimum number of healthy etcd voters, excluding the member to remove. */
   healthy_without?: number | null;
-  /** This node's member leads. */
+  /** The node with this name must be the etcd leader. */
   leads?: string | null;
-  /** The machine is (not) locked. */
+  /** The machine must be locked (`true`) or unlocked (`false`) in MAAS. */
   locked?: boolean | null;
-  /** Nothing of the node runs any more: its machine is off, somebody else's, or free, or a person has confirmed it. */
+  /**
+   * The node's pods must no longer be able to run. Its machine must be powered off, free, owned by another node or
+   * user, or confirmed off by an operator.
+   */
   machine_left?: boolean;
-  /** The node's member is known to be unhealthy. */
+  /** The node's etcd member must be known to be unhealthy. */
   member_unhealthy?: boolean;
-  /** The members are exactly these. */
+  /** etcd must have exactly these member IDs. */
   members?: string[] | null;
-  /** There is no learner. */
+  /** etcd must have no learner. */
   no_learner?: boolean;
-  /** No machine of the cluster is left. */
+  /** The cluster must have no machines left. */
   no_machine_left?: boolean;
-  /** The node is not ready. */
+  /** The node must not be Ready. */
   node_not_ready?: boolean;
-  /** The machine's owner. */
+  /** The machine must have this owner, or no owner. */
   owner?: OwnerRule | null;
-  /** The machine's power. */
+  /** The machine must be in this power state. */
   power?: Power | null;
-  /** The machine has this status. */
+  /** The machine must have this MAAS status. */
   status?: MachineStatus | null;
-  /** The target is a learner. */
+  /** The etcd member to remove must be a learner. */
   target_is_learner?: boolean;
-  /** The cluster is Deleting or Aborting, or the machine's node is no member of its etcd. */
+  /** Either the cluster must be Deleting or Aborting, or the machine's node must not be an etcd member. */
   terminating_or_not_member?: boolean;
-  /** The control plane is not initialized and none of its nodes has joined. */
+  /** The control plane must not be initialized, and none of its nodes may have joined. */
   uninitialised?: boolean;
-  /** The etcd view is at most this old, seconds. */
+  /** Maximum age of the etcd observation, in seconds. */
   view_max_age_s?: number | null;
 }
 
@@ -1060,27 +1160,27 @@ export interface Holder {
   owner?: string | null;
 }
 
-/** A registry of one's own that has the images of Palette's installation. */
+/** A private container registry that hosts the images for the gateway installation. */
 export interface ImageRegistry {
-  /** The path under which the images lie. */
+  /** Base path of the images within the registry. */
   base_path?: string | null;
-  /** File with the certificate of the authority that signed the registry's. */
+  /** Path to the certificate of the CA that signed the registry's TLS certificate. */
   ca_certificate?: string | null;
-  /** Whether the registry's certificate is not checked. */
+  /** Skip verification of the registry's TLS certificate. Default: `false`. */
   insecure?: boolean;
-  /** File that names the mirrors of other registries. */
+  /** Path to a file that maps other registries to their mirrors. */
   mirrors?: string | null;
-  /** Its name. */
+  /** Name of the registry. */
   name: string;
-  /** Where the user's password is read from. */
+  /** Where to read the password of `user` from. */
   password?: SecretSource | null;
-  /** Its address, such as `https://registry.example.com`. */
+  /** URL of the registry, such as `https://registry.example.com`. */
   url: string;
-  /** The user. */
+  /** Username for the registry. Requires `password`. */
   user?: string | null;
 }
 
-/** Whether a backup includes objects outside of namespaces. */
+/** Whether a backup includes cluster-scoped (non-namespaced) resources. */
 export type IncludeClusterResources = 'always' | 'auto' | 'never';
 
 /** A gateway that was installed. */
@@ -1103,11 +1203,11 @@ export interface InstalledGateway {
   toString(): string;
 }
 
-/** A Kubernetes cluster whose workers machines are. */
+/** Connection to the Kubernetes cluster in which the machines of the pools are worker nodes. */
 export interface KubernetesWorkers {
-  /** Its context; absent: the current one. */
+  /** Name of the kubeconfig context to use. Default: the current context. */
   context?: string | null;
-  /** A kubeconfig beside the document, with a token or a certificate. */
+  /** Path to a kubeconfig file, relative to the document. It must authenticate with a token or a client certificate. */
   kubeconfig: string;
 }
 
@@ -1121,13 +1221,13 @@ export interface Leftover {
   toString(): string;
 }
 
-/** Largest fleet accepted. */
+/** Maximum numbers of clusters, nodes and machines that the engine accepts. */
 export interface Limits {
-  /** Clusters. */
+  /** Maximum number of clusters and gateways. Default: 20000. */
   clusters?: number;
-  /** Machines. */
+  /** Maximum number of observed machines. Default: 200000. */
   machines?: number;
-  /** Nodes. */
+  /** Maximum total number of nodes. Default: 200000. */
   nodes?: number;
 }
 
@@ -1169,149 +1269,203 @@ export interface Lost {
   uid: string;
 }
 
-/** How the gateway reaches MAAS. The cloud account that is made for it has these values, too. */
+/** URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values. */
 export interface MaasAccess {
-  /** Where the API key (`consumer:key:secret`) is read from. */
+  /** Where to read the MAAS API key (`consumer:key:secret`) from. */
   api_key: SecretSource;
-  /** Subnets whose addresses the API server's DNS name prefers, in this order. */
+  /**
+   * Subnets (CIDRs), in order of preference, from which the DNS record of a cluster's API server takes its IP
+   * addresses. Default: none.
+   */
   preferred_subnets?: string[];
-  /** Whether every project may use the cloud account that is made for the gateway. */
+  /** Share the gateway's cloud account with all Palette projects. Default: `false`. */
   share_with_projects?: boolean;
-  /** MAAS's own address as the gateway sees it, such as `http://10.11.12.13:5240/MAAS`. */
+  /** MAAS URL as seen from the gateway nodes, such as `http://10.11.12.13:5240/MAAS`. Must end in `/MAAS`. */
   url: string;
 }
 
-/** A MAAS machine. */
+/** Observed state of a MAAS machine: its status, hardware, location and owner. */
 export interface Machine {
-  /** Architecture, as MAAS writes it (`amd64/generic`). */
+  /** CPU architecture in MAAS notation, such as `amd64/generic`. */
   arch?: string;
-  /** CPU cores. */
+  /** Number of CPU cores. */
   cpu?: number;
-  /** Disks, the boot disk first. */
+  /** Size of each disk in GB, with the boot disk first. */
   disk_gb?: number[];
-  /** Why nobody may take it for some time, though it is free or will be. The engine remembers it. */
+  /**
+   * Temporarily prevents the engine from allocating the machine. The engine remembers the exclusion until it
+   * expires.
+   */
   excluded?: Exclusion | null;
-  /** Host name. */
+  /** Hostname of the machine in MAAS. */
   hostname?: string;
-  /** Locked in MAAS: never touched. */
+  /** Whether the machine is locked in MAAS. The engine never changes a locked machine. */
   locked?: boolean;
-  /** Memory. */
+  /** Memory, in MiB. */
   mem_mib?: number;
-  /** Whose it is, as our hosts wrote it into agent name and annotations; never MAAS's owner name. */
+  /**
+   * The cluster, pool and node that use the machine, as recorded in its MAAS agent name and workload annotations.
+   * This is not the MAAS user who owns it.
+   */
   owner?: Owner | null;
-  /** Power. */
+  /** Power state that MAAS reports. */
   power?: Power;
-  /** What it is reserved for: only pools with the same reservation take it. */
+  /** Name of the reservation that the machine belongs to. Only pools with the same `reservation` can allocate it. */
   reservation?: string | null;
-  /** Resource pool. */
+  /** Name of the machine's MAAS resource pool. */
   resource_pool?: string;
-  /** MAAS's status. */
+  /** MAAS status, such as `ready` or `deployed`. */
   status: MachineStatus;
-  /** Since when, if the host knows (MAAS does not say). */
+  /**
+   * Time at which the machine entered this status, in milliseconds since the Unix epoch. MAAS does not report it, so
+   * it is only set if the caller tracks it.
+   */
   status_since_ms?: number | null;
-  /** MAAS's id. */
+  /** MAAS system ID of the machine. */
   system_id: string;
-  /** Tags. */
+  /** Names of the machine's MAAS tags. */
   tags?: string[];
-  /** Zone. */
+  /** Name of the machine's MAAS availability zone. */
   zone?: string;
 }
 
-/** What a machine must be like; every condition can be left out. */
+/** Constraints that a MAAS machine must meet to be allocated to a machine pool. Every constraint is optional. */
 export interface MachineConditions {
-  /** Architecture as MAAS writes it, such as `amd64/generic`; absent: any. */
+  /** CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture. */
   arch?: string | null;
-  /** MAAS zones; empty: any. Machines are spread over them. */
+  /** MAAS availability zones to spread the machines across. Default: any zone. */
   availability_zones?: string[];
-  /** Least number of CPU cores. */
+  /** Minimum number of CPU cores. Default: no minimum. */
   min_cpu?: number;
-  /** Least size of the boot disk in GB (10⁹ bytes). */
+  /** Minimum size of the boot disk, in GB (10⁹ bytes). Default: no minimum. */
   min_disk_gb?: number;
-  /** Least memory in MiB. */
+  /** Minimum memory, in MiB. Default: no minimum. */
   min_memory_mib?: number;
-  /** MAAS resource pool; absent: MAAS's own, `default`. The empty text lets machines of all pools through. */
+  /** MAAS resource pool to allocate from. An empty string allows any resource pool. Default: `default`. */
   resource_pool?: string;
-  /** MAAS tags that a machine must have, all of them. */
+  /** MAAS tags that a machine must have. All listed tags are required. Default: none. */
   tags?: string[];
 }
 
-/** Of a machine. */
+/** State that the engine remembers about a machine. */
 export interface MachineMemory {
-  /** Why its host excludes it until then; absent: it has failed. */
+  /**
+   * The caller's reason for excluding the machine until `quarantined_until_ms`. Absent if the machine is quarantined
+   * after a failure.
+   */
   excluded?: string | null;
-  /** When it failed: the last 8. */
+  /** Times of the machine's failures in the last 24 hours, up to the 8 most recent. */
   failures?: number[];
-  /** Since when it is ours without a node. */
+  /** Time since which the machine has been allocated to a cluster without having a node. */
   orphan_since_ms?: number | null;
-  /** Not to be allocated before. */
+  /** Time until which the machine must not be allocated, in milliseconds since the Unix epoch. */
   quarantined_until_ms?: number | null;
-  /** Since when it is on its way back. */
+  /** Time at which the machine's release began, in milliseconds since the Unix epoch. */
   returning_since_ms?: number | null;
-  /** It did not come back in time. */
+  /** Whether the machine's release has failed or exceeded its deadline. */
   stuck?: boolean;
-  /** When a release was last tried. */
+  /** Time of the last release retry, in milliseconds since the Unix epoch. */
   tried_ms?: number | null;
-  /** Releases tried. */
+  /** Number of times that the release has been retried. */
   tries?: number;
 }
 
-/** A pool of machines. */
+/** A group of MAAS machines that are deployed with the same image and user data. */
 export interface MachinePool {
-  /** With `kubernetes`: seconds that the pods of a node get to leave it. */
+  /** Time allowed for draining a node, in seconds. Only used with `kubernetes`. Default: 900. */
   drain_deadline_s?: number;
-  /** How MAAS erases the disks of a released machine. */
+  /** How MAAS erases the disks when a machine is released: `none`, `quick` or `secure`. Default: `none`. */
   erase?: Erase;
-  /** The image, such as `ubuntu/noble`. Machines with another one are replaced. */
+  /** MAAS image to deploy, such as `ubuntu/noble`. Changing it replaces the pool's machines. */
   image: string;
-  /** Whether machines run the image from memory: nothing of it is written to their disks. Needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1. */
+  /**
+   * Deploy the image to memory (ephemeral deployment) without writing to the disks. Requires at least 16 GiB of
+   * memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+   */
   in_memory?: boolean;
-  /** Disks whose content survives when the machine is installed anew, by the names that MAAS shows when the pool first takes the machine. Needs `same_machine`. */
+  /**
+   * Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the names that MAAS shows when
+   * the pool first allocates the machine. Requires `same_machine`. Default: none.
+   */
   keep_disks?: string[];
-  /** Which machines it takes. */
+  /** Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`. */
   machines?: MachineConditions;
-  /** How many machines are replaced at a time. */
+  /** Maximum number of machines that are replaced at the same time. Default: 1. */
   max_parallel?: number;
-  /** Most machines of such a pool. */
+  /** Maximum size to which `palette-maas pools scale` can scale the pool. Requires `min_size`. */
   max_size?: number | null;
-  /** Fewest machines of a pool that can be scaled without its document. At least one: on it stands how many there are to be. */
+  /**
+   * Minimum size to which `palette-maas pools scale` can scale the pool. Requires `max_size`. Must be at least 1,
+   * because the desired size is stored on one of the pool's machines.
+   */
   min_size?: number | null;
-  /** Name of the pool, unique in the document. */
+  /** Name of the pool: 1 to 63 lowercase letters, digits and dashes. Must be unique in the document. */
   name: string;
-  /** What happens then: the machine waits, or its pods are deleted. */
+  /**
+   * What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` it by deleting the remaining pods.
+   * Default: `wait`.
+   */
   on_drain_deadline?: OnDrainDeadline;
-  /** When a deployed machine counts as ready; absent: at once. */
+  /** Readiness check for deployed machines. By default, a machine is ready as soon as it is deployed. */
   ready?: ReadyCheck;
-  /** What may be done with a machine in use that is silent, before it is replaced. Absent: nothing. */
+  /** Repair steps to try on an unreachable machine before it is replaced. Default: no repair. */
   repair?: Repair | null;
-  /** How outdated machines are replaced: `expand_first`, `contract_first` or `custom` with `max_surge` and `max_unavailable`. */
+  /**
+   * Strategy for replacing outdated machines: `expand_first`, `contract_first`, or `custom` with `max_surge` and
+   * `max_unavailable`. Default: `expand_first`.
+   */
   rolling_update?: Strategy;
-  /** Whether a replaced machine is installed anew itself, instead of another one taking its place. Needs `contract_first`, and an administrator's key. */
+  /**
+   * Redeploy an outdated machine instead of replacing it with a different machine. Requires
+   * `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
+   */
   same_machine?: boolean;
-  /** Number of machines. With `min_size` and `max_size` the pool begins with it, and `palette-maas pools scale` changes it from then on. */
+  /**
+   * Number of machines. If `min_size` and `max_size` are set, this is only the initial size, and
+   * `palette-maas pools scale` changes it afterwards.
+   */
   size: number;
-  /** Names or tags of MAAS's testing scripts that a machine has to pass before it is installed. One that fails is marked as broken, and another one is taken. */
+  /**
+   * Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails is
+   * marked Broken, and another machine is allocated. Default: none.
+   */
   tests?: string[];
-  /** What cloud-init gets: a file beside the document, or the text itself if it has several lines. Machines with another text are replaced. */
+  /**
+   * cloud-init user data: a path relative to the document, or inline multi-line text. Changing the content replaces
+   * the pool's machines.
+   */
   user_data?: string | null;
 }
 
-/** Which MAAS machines a pool takes. A machine must satisfy all of it. */
+/** Constraints for the MAAS machines of a node pool. A machine must meet all of them. */
 export interface MachineRequirements {
-  /** CPU architecture. Palette does not choose machines by it: use a tag or a resource pool. */
+  /**
+   * CPU architecture: `amd64` or `arm64`. Palette does not select machines by architecture, so also use a tag or a
+   * resource pool. Default: `amd64`.
+   */
   arch?: Arch;
-  /** MAAS zones; empty: any. Nodes are spread over them. */
+  /** MAAS availability zones to spread the nodes across. Default: any zone. */
   availability_zones?: string[];
-  /** Least number of CPU cores. */
+  /** Minimum number of CPU cores. */
   min_cpu: number;
-  /** Least size of the boot disk in GB (10⁹ bytes). Palette does not choose machines by it: use a tag or a resource pool. */
+  /**
+   * Minimum size of the boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also use a
+   * tag or a resource pool. Default: no minimum.
+   */
   min_disk_gb?: number;
-  /** Least memory in MiB. */
+  /** Minimum memory, in MiB. */
   min_memory_mib: number;
-  /** MAAS resource pool; the empty text lets machines of all pools through. */
+  /** MAAS resource pool to allocate from. An empty string allows any resource pool. */
   resource_pool: string;
-  /** How the MAAS tags begin that name a finer place than a zone, such as `rack-`: the engine spreads nodes over these places, too. */
+  /**
+   * Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. The engine also spreads
+   * nodes across these domains. Palette and Cluster API ignore it.
+   */
   spread_by?: string | null;
-  /** MAAS tags that a machine must have, all of them. Palette before 4.9.14 asks MAAS for the last one only. */
+  /**
+   * MAAS tags that a machine must have. All listed tags are required, but Palette versions before 4.9.14 send only
+   * the last tag to MAAS. Default: none.
+   */
   tags?: string[];
 }
 
@@ -1333,7 +1487,7 @@ export interface MachineSeen {
   system_id: string;
 }
 
-/** A machine, or all that have something in common. */
+/** Selects MAAS machines by system ID, zone or tag. */
 export type MachineSet = {
   machine: string;
 } | {
@@ -1342,13 +1496,16 @@ export type MachineSet = {
   tag: string;
 };
 
-/** MAAS's machine status, by the lower-case names of its enumeration; its labels (`Failed deployment`) are read, too. */
+/**
+ * Status of a machine in MAAS. Serialized in snake case (`failed_deployment`). MAAS display names
+ * (`Failed deployment`) are also accepted on input.
+ */
 export type MachineStatus = 'new' | 'commissioning' | 'failed_commissioning' | 'missing' | 'ready' | 'reserved' | 'deployed' | 'retired' | 'broken' | 'deploying' | 'allocated' | 'failed_deployment' | 'releasing' | 'failed_releasing' | 'disk_erasing' | 'failed_disk_erasing' | 'rescue_mode' | 'entering_rescue_mode' | 'failed_entering_rescue_mode' | 'exiting_rescue_mode' | 'failed_exiting_rescue_mode' | 'testing' | 'failed_testing' | 'unknown';
 
-/** What an operator said about a node. */
+/** An operator's override for a node. */
 export type Maintenance = 'none' | 'locked' | 'cordoned';
 
-/** Who carries a cluster or gateway out. */
+/** The back end that creates and updates a cluster or gateway. */
 export type ManagedBy = 'engine' | 'palette' | 'cluster_api';
 
 /** A cluster as manifests for Cluster API. */
@@ -1363,151 +1520,173 @@ export interface Manifests {
   toString(): string;
 }
 
-/** A mass-failure stop. */
+/** State of an open circuit breaker, which stops node removals after many nodes fail at once. */
 export interface MassFailure {
-  /** The observation counted last. */
+  /** Timestamp of the last observation that was counted, so that none is counted twice. */
   as_of_ms?: number;
-  /** Observations running in which it was not so: it ends at 2. */
+  /** Number of consecutive observations without the mass failure. The circuit breaker closes at 2. */
   clear?: number;
-  /** When it began. */
+  /** Time at which the circuit breaker opened, in milliseconds since the Unix epoch. */
   since_ms: number;
 }
 
-/** What an etcd member is. */
+/** Whether an etcd member is a voter or a learner. */
 export type MemberKind = 'voter' | 'learner';
 
-/** What `decide` remembers. */
+/**
+ * State that `decide` carries from one call to the next, such as timers and failure counts.
+ *
+ * Copy it from each decision into the next `World`. Losing it is safe, but can delay a force delete or a quarantine.
+ */
 export interface Memory {
-  /** The highest clock reading so far. */
+  /** Highest `now_ms` seen so far, which is used to detect clock jumps. */
   clock_hwm_ms?: number | null;
-  /** By cluster or gateway. */
+  /** State of each cluster and gateway, keyed by name. */
   clusters?: Record<string, ClusterMemory>;
-  /** By system id. */
+  /** State of each machine, keyed by MAAS system ID. */
   machines?: Record<string, MachineMemory>;
-  /** By `"cluster/node"`. */
+  /** State of each node, keyed by `cluster/node`. */
   nodes?: Record<string, NodeMemory>;
-  /** By `"cluster/pool"`. */
+  /** State of each pool, keyed by `cluster/pool`. */
   pools?: Record<string, PoolMemory>;
-  /** The shape's version: 1. */
+  /** Version of this format. Always 1. */
   v?: number;
 }
 
-/** Where a cluster's addresses come from. */
+/** Subnet and IP address ranges of a cluster or gateway. */
 export interface NetSpec {
-  /** Prefix length of one node's share of `pod_cidr` (24; for IPv6 write 64). */
+  /** Prefix length of the block of `pod_cidr` that each node receives. Use 64 for IPv6. Default: 24. */
   node_mask?: number;
-  /** Pods. */
+  /** CIDR for pod IP addresses. */
   pod_cidr?: string | null;
-  /** Pods are reachable from outside: their ranges must not overlap across clusters. */
+  /**
+   * Whether pod IP addresses are routed outside the cluster. If so, `pod_cidr` must not overlap that of another
+   * cluster.
+   */
   routable_pods?: boolean;
-  /** Services. */
+  /** CIDR for service IP addresses. */
   service_cidr?: string | null;
-  /** Subnet of the nodes; absent: addresses are not counted. */
+  /** ID of the subnet for the nodes. If absent, the engine does not check for free IP addresses. */
   subnet?: string | null;
-  /** Address of the control-plane endpoint. */
+  /** Virtual IP address of the control-plane endpoint. */
   vip?: string | null;
 }
 
-/** Address ranges of a cluster. All may be left out; what is given must be disjoint. */
+/** IP address ranges of a cluster or gateway. Every range is optional, and the ranges must not overlap. */
 export interface NetworkDocument {
-  /** The MAAS subnet from which nodes get their addresses, by its range (`10.10.0.0/24`). */
+  /** CIDR of the MAAS subnet in which the nodes get their IP addresses, such as `10.10.0.0/24`. */
   machine_subnet?: string | null;
-  /** Prefix length of one node's part of `pod_cidr`; absent: 24, for IPv6 64. */
+  /** Prefix length of the block of `pod_cidr` that each node receives. Default: 24 for IPv4, 64 for IPv6. */
   node_mask?: number | null;
-  /** Range of the pods. It must not overlap the machines' or the services' range. */
+  /** CIDR for pod IP addresses. Must not overlap `machine_subnet` or `service_cidr`. */
   pod_cidr?: string | null;
-  /** Whether pods of several clusters share one routed network, so that their ranges must differ. */
+  /**
+   * Set this if pod IP addresses are routed between clusters. An overlap with another cluster's pod CIDR is then an
+   * error instead of a warning. Default: `false`.
+   */
   routable_pods?: boolean;
-  /** Range of the services, between /28 and /12. */
+  /** CIDR for service IP addresses. For IPv4, the prefix length must be between /12 and /28. */
   service_cidr?: string | null;
-  /** Virtual address of the API server, in the machine subnet; absent: MAAS gives one. */
+  /**
+   * Virtual IP address of the API server, which must be in `machine_subnet`. Only used to validate the address
+   * ranges: MAAS assigns the actual address.
+   */
   vip?: string | null;
 }
 
-/** What `plan_network` reads. */
+/** Input of `plan_network`. */
 export interface NetworkInput {
-  /** Clusters and gateways. */
+  /** The clusters and gateways that need IP addresses. */
   desired: Desired;
-  /** Rolling limits that set the peak. */
+  /** Policy whose rolling update limits determine the peak number of IP addresses. */
   policy?: Policy;
-  /** Subnets. */
+  /** The MAAS subnets and their numbers of free IP addresses. */
   subnets?: Subnet[];
 }
 
-/** Addresses a cluster or gateway needs. */
+/** Number of IP addresses that one cluster or gateway needs. */
 export interface NetworkOwner {
-  /** At most, while rolling. */
+  /** Maximum number of IP addresses needed during a rolling update. */
   peak: number;
-  /** When nothing is being replaced. */
+  /** IP addresses needed when no rolling update is in progress. */
   steady: number;
 }
 
-/** Addresses needed and had. */
+/** The IP addresses that clusters and gateways need, compared with what their subnets provide. */
 export interface NetworkPlan {
-  /** Overlaps, shortages, warnings. */
+  /** Errors and warnings, such as overlapping ranges or too few free IP addresses. */
   findings: Finding[];
-  /** By cluster or gateway. */
+  /** IP addresses needed by each cluster and gateway, keyed by name. */
   owners: Record<string, NetworkOwner>;
-  /** By subnet. */
+  /** IP addresses needed in each subnet, keyed by subnet ID. */
   subnets: Record<string, SubnetUse>;
 }
 
-/** A node: a machine's part in a cluster, from its allocation on. */
+/**
+ * Observed state of a node. For the engine, a node exists as soon as its machine is allocated, before it joins
+ * Kubernetes.
+ */
 export interface Node {
-  /** Its cluster or gateway. */
+  /** Name of the cluster or gateway that the node belongs to. */
   cluster: string;
-  /** Unschedulable. */
+  /** Whether the node is cordoned (unschedulable). */
   cordoned?: boolean;
-  /** When its machine was allocated (an annotation). */
+  /** Time at which the node's machine was allocated, in milliseconds since the Unix epoch. Stored in an annotation. */
   created_ms?: number;
-  /** Its drain. */
+  /** State of the node's drain, if one has started. */
   drain?: Drain;
-  /** Whether it serves the control-plane endpoint; absent: the host has no endpoint to manage. */
+  /** Whether the node is attached to the control-plane endpoint. Absent if the caller does not manage an endpoint. */
   endpoint_attached?: boolean | null;
-  /** Why it will not become ready any more, if its host knows that of a new node: its machine is given back. */
+  /** Reason why a new node will never become ready. Setting it makes the engine release the node's machine. */
   failed?: string | null;
-  /** Its name, unique in its cluster: `"{pool}-{k}"`. */
+  /** Name of the node in the form `{pool}-{k}`, unique in its cluster. */
   id: string;
-  /** Labels and taints it carries, hashed. */
+  /** Hash of the node's current labels and taints. */
   inplace_revision?: string | null;
-  /** When it first settled (an annotation that the engine records). */
+  /**
+   * Time at which the node had first stayed Ready for the policy's `settle_s`. A `Record` action stores it in an
+   * annotation.
+   */
   joined_ms?: number | null;
-  /** Its kubelet's version; an unreadable one counts as absent. */
+  /** Version of the node's kubelet. A value that cannot be parsed is treated as absent. */
   k8s_version?: Version | null;
-  /** What an operator said about it. */
+  /** Whether an operator has locked the node or put it into maintenance. */
   maintenance?: Maintenance;
-  /** Why it has to go, whatever it was made from: it is replaced when an outdated node would be. */
+  /** Reason to replace the node regardless of its revision. Setting it makes the engine treat the node as outdated. */
   must_go?: string | null;
-  /** Why it stays for now, in words that follow `it is`, such as `kept until its backup has ended`: it is left alone as a locked node is. */
+  /**
+   * Reason to keep the node for now. Setting it makes the engine treat the node as locked. The text follows "it is"
+   * in messages, such as `kept until its backup has ended`.
+   */
   must_stay?: string | null;
-  /** Whether a Kubernetes node object exists. */
+  /** Whether a Kubernetes Node object exists for the node. Default: `true`. */
   object?: boolean;
-  /** Its pool. */
+  /** Name of the pool that the node belongs to. */
   pool: string;
-  /** The Ready condition. */
+  /** Status of the node's Ready condition: true, false or unknown. */
   ready?: Tri;
-  /** When `ready` last changed. */
+  /** Time at which `ready` last changed, in milliseconds since the Unix epoch. */
   ready_since_ms?: number | null;
-  /** What it was made from. */
+  /** Revision (configuration hash) that the node was deployed with. */
   revision?: string | null;
-  /** Its machine. */
+  /** MAAS system ID of the node's machine. */
   system_id?: string | null;
   /**
-   * Why it is not ready, if its host finds that out itself. The host then decides how long that may last: the engine neither restarts the machine nor
-   * gives it up.
+   * Reason why the node is not ready, if the caller runs its own health checks. While this is set, the engine
+   * neither restarts nor replaces the machine: the caller decides how long to wait.
    */
   unready?: string | null;
-  /** Its zone. */
+  /** MAAS availability zone of the node. */
   zone?: string | null;
 }
 
-/** Of a node. */
+/** State that the engine remembers about a node. */
 export interface NodeMemory {
-  /** When it was last power-cycled. */
+  /** Time at which the engine last power-cycled the node's machine. */
   power_cycle_ms?: number | null;
-  /** When it was last powered on. */
+  /** Time at which the engine last powered on the node's machine. */
   power_on_ms?: number | null;
-  /** Since when it is not well. */
+  /** Time since which the node has been unhealthy, in milliseconds since the Unix epoch. */
   suspect_since_ms?: number | null;
 }
 
@@ -1533,125 +1712,128 @@ export interface NodeSeen {
   zone?: string | null;
 }
 
-/** One observation of the whole fleet. */
+/** A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision. */
 export interface Observed {
-  /** The server's clock, taken before the first read. */
+  /** Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read. */
   as_of_ms: number;
-  /** Records of clusters and gateways. */
+  /** Stored record of each cluster and gateway, keyed by name. */
   clusters?: Record<string, ClusterObs>;
-  /** etcd by cluster or gateway. */
+  /** State of etcd, keyed by cluster or gateway name. */
   etcd?: Record<string, EtcdView>;
-  /** MAAS machines. */
+  /** All MAAS machines, both free and in use. */
   machines?: Machine[];
-  /** Nodes of clusters and gateways. */
+  /** Nodes of all clusters and gateways. */
   nodes?: Node[];
-  /** Gateways that Palette manages. */
+  /** State of each Palette-managed gateway, keyed by name. */
   pcgs?: Record<string, PcgObs>;
-  /** Actions whose call has begun and is not yet reflected above. */
+  /** Actions that the caller has started, and whose effects are not in this snapshot yet. */
   pending?: PendingAction[];
-  /** Subnets; of one that is not listed the addresses are not counted. */
+  /** MAAS subnets. The engine does not check for free IP addresses in a subnet that is not listed. */
   subnets?: Subnet[];
-  /** What could not be read this time: `machines`, `nodes/<cluster>`, `etcd/<cluster>`. Nothing follows from its absence above. */
+  /**
+   * Sources that could not be read: `machines`, `nodes/<cluster>` or `etcd/<cluster>`. The engine draws no
+   * conclusions from data that is missing from these sources.
+   */
   unread?: string[];
 }
 
-/** What happens when a drain's deadline is reached. */
+/** What to do if a drain exceeds its deadline. */
 export type OnDrainDeadline = 'wait' | 'force';
 
-/** What Expand First does without a spare machine. */
+/** What an Expand First update does if no spare machine matches the pool. */
 export type OnNoSpare = 'wait' | 'fallback_contract' | 'refuse';
 
-/** Patching of the nodes' operating system. */
+/** Settings for patching the operating system of the nodes. */
 export interface OsPatching {
-  /** Patch once, when a node first boots. */
+  /** Apply patches once, when a node first boots. Default: `false`. */
   patch_on_boot?: boolean;
-  /** Reboot nodes whose patches need it. */
+  /** Reboot a node if its patches require a reboot. Default: `false`. */
   reboot_if_required?: boolean;
-  /** When security patches are applied; absent: never on a schedule. */
+  /** Cron schedule for applying security patches. Default: no scheduled patching. */
   schedule?: Schedule | null;
 }
 
-/** Whose a machine is. */
+/** The cluster, pool and node that a machine is allocated to. */
 export interface Owner {
-  /** Cluster or gateway. */
+  /** Name of the cluster or gateway. */
   cluster: string;
-  /** Node. */
+  /** Name of the node, if known. */
   node?: string | null;
-  /** Pool. */
+  /** Name of the pool, if known. */
   pool?: string | null;
 }
 
-/** Who must own a machine. */
+/** The owner that a guard requires a machine to have. */
 export type OwnerRule = 'none' | {
   is: Owner;
 };
 
-/** A pack of the profile whose values are replaced. */
+/** Overrides the values of one pack in the cluster profile. */
 export interface PackOverride {
-  /** Name of the pack in the profile. */
+  /** Name of the pack in the cluster profile. */
   name: string;
-  /** Version tag of the pack; absent: as in the profile. */
+  /** Version tag of the pack. Default: the version in the cluster profile. */
   tag?: string | null;
-  /** The values, as the text of the pack's `values.yaml`. */
+  /** Replacement contents of the pack's `values.yaml`, as a string. */
   values: string;
 }
 
-/** How the installation logs in to Palette: with an API key, or with a user's e-mail address and password. */
+/** URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`. */
 export interface PaletteAccess {
-  /** Where the API key is read from. */
+  /** Where to read the Palette API key from. Required unless you set `user` and `password`. */
   api_key?: SecretSource | null;
-  /** File with the certificate of the authority that signed Palette's, if it is none of the public ones. */
+  /** Path to the certificate of the private CA that signed Palette's TLS certificate. Not needed for a public CA. */
   ca_certificate?: string | null;
-  /** Whether Palette's certificate is not checked. */
+  /** Skip verification of Palette's TLS certificate. Default: `false`. */
   insecure?: boolean;
-  /** The organization, for users of several. */
+  /** Palette organization to log in to, if the user belongs to more than one. */
   organization?: string | null;
-  /** Where the user's password is read from. */
+  /** Where to read the password of `user` from. */
   password?: SecretSource | null;
-  /** Address of the console, such as `https://console.spectrocloud.com`. */
+  /** URL of the Palette console, such as `https://console.spectrocloud.com`. */
   url: string;
-  /** E-mail address of the user, instead of a key. */
+  /** Email address of a Palette user to log in as, instead of using `api_key`. Requires `password`. */
   user?: string | null;
 }
 
-/** A gateway that Palette manages, as Palette reports it. */
+/** State of a Palette-managed gateway, as reported by Palette. */
 export interface PcgObs {
-  /** Whether it is healthy. */
+  /** Whether Palette reports the gateway as healthy. */
   healthy?: boolean;
-  /** Its nodes. */
+  /** Number of gateway nodes. */
   size?: number;
-  /** Palette's state. */
+  /** State that Palette reports, such as `running`. */
   state?: string | null;
-  /** Its version; an unreadable one counts as absent. */
+  /** Version of the gateway. A value that cannot be parsed is treated as absent. */
   version?: Version | null;
 }
 
-/** A private cloud gateway: planned as a cluster of this one control-plane pool. */
+/** Desired state of a Private Cloud Gateway. The engine treats a gateway as a cluster with only a control-plane pool. */
 export interface PcgSpec {
-  /** When its deletion was asked for. */
+  /** Time at which the gateway's deletion was requested, in milliseconds since the Unix epoch. */
   delete_requested_ms?: number | null;
-  /** Its name, unique among clusters and gateways. */
+  /** Name of the gateway. Must be unique among clusters and gateways. */
   id: string;
-  /** Who carries it out. */
+  /** Back end that manages the gateway. Default: `engine`. */
   managed_by?: ManagedBy;
-  /** Where its addresses come from. */
+  /** Subnet and IP address ranges of the gateway. */
   network?: NetSpec;
-  /** Its nodes: role control plane, size 1 or 3. */
+  /** The gateway's node pool. It must have the control-plane role and a size of 1 or 3. */
   pool: PoolSpec;
-  /** When it was asked for. */
+  /** Time at which the gateway was requested, in milliseconds since the Unix epoch. */
   requested_ms: number;
-  /** An earlier gateway bore its name: what is recorded of that one says nothing of this. */
+  /** Whether a deleted gateway had the same name. If so, the engine ignores the observed record of that gateway. */
   reuses_name?: boolean;
 }
 
-/** A count (5) or a share of a pool's size ("20%"). */
+/** A count (5) or a percentage of a pool's size ("20%"). */
 export type Pct = number | string;
 
-/** An action whose call has begun and whose effect the observation may not show yet. */
+/** An action that the caller has started, and whose effect may not be visible in the observed state yet. */
 export interface PendingAction {
-  /** The action. */
+  /** The action that was started. */
   action: Action;
-  /** When the call began. */
+  /** Time at which the action was started, in milliseconds since the Unix epoch. */
   issued_ms: number;
 }
 
@@ -1667,223 +1849,287 @@ export interface Place {
   project?: string | null;
 }
 
-/** What will happen. */
+/**
+ * The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
+ *
+ * Check `feasible` first. If it is false, `blockers` explains why the change cannot finish.
+ */
 export interface Plan {
-  /** The same request done otherwise. */
+  /** Results of the same request with the opposite strategy, or with one more spare machine. */
   alternatives: Alternative[];
-  /** Why not. */
+  /** Errors that prevent the plan from finishing. Empty if the plan is feasible. */
   blockers: Finding[];
-  /** How long, when every step takes its median. */
+  /** Estimated duration in seconds, if every step takes its median time. */
   duration_p50_s: number;
-  /** How long, when every step takes its 90th percentile. */
+  /** Estimated duration in seconds, if every step takes its 90th-percentile time. */
   duration_p90_s: number;
-  /** Steps at which Expand First fell back to Contract First. */
+  /** Number of times that Expand First fell back to Contract First. */
   fallbacks_used: number;
-  /** Whether it comes to its end. */
+  /** Whether the request is accepted and the simulation reaches the desired state. */
   feasible: boolean;
-  /** Machines that were released and taken again. */
+  /** Number of times that a released machine is allocated again. */
   machines_reused: number;
-  /** Fewest nodes available at any time, by `"cluster/pool"`. */
+  /** Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`. */
   min_available: Record<string, number>;
-  /** Fewest etcd failures tolerated at any time, by cluster. */
+  /** Minimum number of etcd member failures that each cluster can tolerate at any time, keyed by cluster name. */
   min_etcd_tolerance: Record<string, number>;
-  /** Most addresses used at once beyond those in use at the beginning, by subnet. */
+  /** Maximum number of additional IP addresses in use at any time, keyed by subnet ID. */
   peak_ips: Record<string, number>;
-  /** Most machines held at once, by `"cluster/pool"`. */
+  /** Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`. */
   peak_machines: Record<string, number>;
-  /** Whose rules. */
+  /** The rules that were simulated: the engine's or Cluster API's. */
   planner: Planner;
-  /** What may go wrong meanwhile, and for how long. */
+  /** Warnings about the change, such as a period of reduced capacity. */
   risks: Finding[];
-  /** What happens when. */
+  /** The simulated steps, in chronological order. */
   steps: Step[];
   /** What it says, in words. */
   toString(): string;
 }
 
-/** Whose rules a plan follows. */
+/** The set of rules that a preview or decision follows. */
 export type Planner = 'engine' | 'cluster_api';
 
-/** What the host may set for a fleet; every field has a default. */
+/** Limits, timeouts and step durations that apply to all clusters. Every field has a default. */
 export interface Policy {
-  /** A drain of an unhealthy node is cut off after this. */
+  /** Maximum time to drain an unhealthy node, in seconds. Default: 60. */
   bad_drain_s?: number;
-  /** After a cancelled drain no voluntary one for this long. */
+  /** Time to wait after a cancelled drain before the next planned drain in that pool, in seconds. Default: 600. */
   cancel_hold_s?: number;
-  /** An older etcd view is Unknown. */
+  /** Maximum age of an etcd observation, in seconds. After this, the state of etcd counts as unknown. Default: 120. */
   etcd_view_max_age_s?: number;
-  /** Failures of new nodes that freeze a rollout. */
+  /** Number of failed new nodes after which a rolling update is suspended. Default: 2. */
   failure_limit?: number;
-  /** A node may be not well this long before anything is done. */
+  /** Time that a node may be unhealthy before the engine power-cycles or replaces it, in seconds. Default: 300. */
   grace_s?: number;
-  /** Whether a machine on its way back still holds its address. */
+  /** Whether a machine keeps its IP address until its release has finished. Default: `false`. */
   lease_held_while_returning?: boolean;
-  /** Largest fleet accepted. */
+  /** Maximum numbers of clusters, nodes and machines. */
   limits?: Limits;
-  /** The MAAS tag of machines that somebody works on: they and their nodes are left alone. */
+  /**
+   * MAAS tag that marks a machine as in maintenance. The engine skips such machines and their nodes.
+   * Default: `maintenance`.
+   */
   maintenance_tag?: string;
-  /** Machines being deployed at a time, in the whole fleet. */
+  /** Maximum number of machines that are deployed at the same time, across all clusters. Default: 10. */
   max_concurrent_deploys?: number;
-  /** Clusters being provisioned at a time. */
+  /** Maximum number of clusters that are provisioned at the same time. Default: 5. */
   max_concurrent_provisions?: number;
-  /** Worker pools of a cluster that roll at a time. */
+  /** Maximum number of worker pools per cluster that are updated at the same time. Default: 1. */
   max_pools_rolling?: number;
-  /** An older observation is not acted upon. */
+  /** Maximum age of an observation that the engine acts on, in seconds. Default: 600. */
   observation_max_age_s?: number;
-  /** Quarantine of a machine after its first failure. */
+  /**
+   * Quarantine period after a machine's first failure, in seconds. It doubles with each further failure.
+   * Default: 1800.
+   */
   quarantine_base_s?: number;
-  /** Longest quarantine. */
+  /** Maximum quarantine period, in seconds. Default: 86400. */
   quarantine_max_s?: number;
-  /** Whether a resizing gateway makes creates and deletes wait. */
+  /** Delay cluster creations and deletions while their gateway is being resized. Default: `true`. */
   queue_while_resizing?: boolean;
-  /** Whether unhealthy nodes are powered on, power-cycled and replaced. */
+  /** Automatically power on, power-cycle and replace unhealthy nodes. Default: `true`. */
   remediation?: boolean;
-  /** A new node must be ready this long before it counts. */
+  /** Time that a new node must stay Ready before it counts as joined, in seconds. Default: 60. */
   settle_s?: number;
-  /** Failures in 24 h after which marking the machine broken is suggested. */
+  /** Number of failures within 24 hours after which the engine suggests marking a machine as broken. Default: 3. */
   suggest_broken_after?: number;
-  /** Step times. */
+  /** Expected durations and deadlines of steps such as deploying and draining. */
   timings?: Timings;
 }
 
-/** What a pool finds of machines. */
+/** Result of the capacity check for one pool: how many machines it needs, and how many are available. */
 export interface PoolCapacity {
-  /** Machines that it gets when every demand before it is served: at most `need`. */
+  /** Number of machines that the pool gets after higher-priority pools are served. At most `need`. */
   available: number;
-  /** How many machines each constraint keeps out; a machine counts once for every constraint that it misses. */
+  /** Number of machines that each constraint rules out. A machine is counted once for every constraint that it fails. */
   excluded: Record<string, number>;
-  /** When the first of them should be back, or the first quarantine ends. */
+  /**
+   * Estimated time at which the first releasing or quarantined machine becomes free, in milliseconds since the Unix
+   * epoch.
+   */
   first_eta_ms?: number | null;
-  /** Free machines that meet all of its constraints, whoever else may want them. */
+  /** Number of free machines that meet the pool's constraints, including machines that other pools need. */
   fitting: number;
-  /** Machines that it still needs to reach its size. */
+  /** Number of additional machines that the pool needs to reach its size. */
   need: number;
-  /** The pool. */
+  /** Name of the pool. */
   pool: string;
-  /** Machines that would fit, but failed lately and are left alone for a while. */
+  /** Number of matching machines that are quarantined after a recent failure. */
   quarantined: number;
-  /** Fitting machines on their way back to MAAS's pool. */
+  /** Number of matching machines that are being released and will become free. */
   returning: number;
-  /** Fitting machines beyond that: spares for Expand First, unless another pool takes them. */
+  /**
+   * Number of matching machines that remain free afterwards. Expand First can use them as spares, unless another
+   * pool allocates them.
+   */
   spare: number;
-  /** The fitting ones by zone. */
+  /** The `fitting` count for each availability zone. */
   zones: Record<string, number>;
 }
 
-/** Of a pool. */
+/** State that the engine remembers about a pool. */
 export interface PoolMemory {
-  /** The last cancelled drain: starts the hold-off. */
+  /** Time at which a drain was last cancelled. Planned drains then wait for the policy's `cancel_hold_s`. */
   last_cancel_ms?: number | null;
-  /** The highest number given to a node. */
+  /** Highest number used so far in a node name (`{pool}-{k}`). */
   last_k?: number;
-  /** The size last reached, lowered by a shrink. */
+  /** Size at which the pool was last complete. Scaling down lowers it. */
   reached?: number | null;
-  /** The rollout under way. */
+  /** State of the rolling update in progress, if any. */
   rollout?: RolloutMemory | null;
 }
 
-/** What a pool's nodes are. */
+/** Whether a pool contains control-plane nodes or worker nodes. */
 export type PoolRole = 'control_plane' | 'worker';
 
-/** A pool of alike nodes. */
+/**
+ * Desired state of a pool of identically configured nodes.
+ *
+ * A spec sets the pool's size, its machine constraints and its rolling update strategy. Changing `revision` replaces
+ * the nodes, whereas changing `inplace_revision` updates them in place.
+ */
 export interface PoolSpec {
-  /** Whether workloads may run on a control plane. */
+  /** Allow workloads to be scheduled on the nodes. Control-plane pools only. Default: `false`. */
   allow_workloads?: boolean;
   /** The Kubernetes version of `approved_revision`. */
   approved_k8s_version?: Version | null;
-  /** The last approved revision, while a repave is not approved. */
+  /** The last approved revision. It remains the target while a repave is pending or reverted. */
   approved_revision?: string | null;
-  /** Architecture of a machine, as MAAS writes it (`amd64/generic`); absent: any. */
+  /** Required CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture. */
   arch?: string | null;
-  /** The MAAS zones its machines come from; empty: any. */
+  /** MAAS availability zones to spread the nodes across. Default: any zone. */
   azs?: string[];
-  /** How long a drain may take. */
+  /** Time allowed for draining a node, in seconds. Default: 900. */
   drain_deadline_s?: number;
-  /** How disks are erased at release. */
+  /** How to erase the disks when a machine is released. Default: `none`. */
   erase?: Erase;
-  /** Whether a machine on its way back still counts as held; absent: unless its disks are erased securely (which takes hours). */
+  /**
+   * Whether machines that are being released still count toward the pool's machine limit. Default: `true`, unless
+   * `erase` is `secure`, which takes hours.
+   */
   hold_returning?: boolean | null;
-  /** Its name, unique in the cluster. */
+  /** Name of the pool. Must be unique in the cluster. */
   id: string;
-  /** Labels and taints, hashed: applied to running nodes without replacing them. */
+  /** Hash of the desired labels and taints. A change is applied to running nodes without replacing them. */
   inplace_revision?: string | null;
   /** The Kubernetes version of `revision`. */
   k8s_version?: Version | null;
-  /** Node labels: validated here, applied by the host through `inplace_revision`. */
+  /**
+   * Kubernetes labels for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
+   * changes.
+   */
   labels?: Record<string, string>;
-  /** Nodes replaced at a time, at least 1 (control plane: exactly 1). */
+  /**
+   * Maximum number of nodes that are replaced at the same time. Must be at least 1, and exactly 1 for a control
+   * plane. Default: 1.
+   */
   max_parallel?: number;
-  /** Above this many unhealthy nodes none is replaced (workers). */
+  /**
+   * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. Worker pools
+   * only. Default: `40%`.
+   */
   max_unhealthy?: Pct;
-  /** Least CPU cores of a machine. */
+  /** Minimum number of CPU cores per machine. Default: 1. */
   min_cpu?: number;
-  /** Least size of a machine's boot disk. */
+  /** Minimum size of a machine's boot disk, in GB. Default: 0. */
   min_disk_gb?: number;
-  /** Least memory of a machine. */
+  /** Minimum memory per machine, in MiB. Default: 0. */
   min_mem_mib?: number;
-  /** Pause between two replaced nodes (workers). */
+  /** Minimum time between two node replacements, in seconds. Worker pools only. Default: 0. */
   node_repave_interval_s?: number;
-  /** What happens then. */
+  /** What to do if a drain exceeds `drain_deadline_s`. Default: `wait`. */
   on_drain_deadline?: OnDrainDeadline;
-  /** What Expand First does without a spare machine. */
+  /** What an Expand First update does if no spare machine matches. Default: `wait`. */
   on_no_spare?: OnNoSpare;
-  /** Takes only machines with this reservation; absent: only those without one. */
+  /** Allocate only machines whose `reservation` has this value. If absent, allocate only unreserved machines. */
   reservation?: string | null;
-  /** The MAAS resource pool its machines come from. */
+  /** MAAS resource pool to allocate from. An empty string allows any resource pool. */
   resource_pool: string;
-  /** When this pool was last resumed. */
+  /** Time of the last resume request for this pool, in milliseconds since the Unix epoch. */
   resumed_ms?: number | null;
-  /** What its nodes should be made from. */
+  /**
+   * Hash of the desired node configuration, such as the image and Kubernetes version. Nodes with a different
+   * revision are outdated.
+   */
   revision: string;
-  /** Control plane or worker. */
+  /** Whether this is the control-plane pool or a worker pool. */
   role: PoolRole;
-  /** Nodes wanted. */
+  /** Desired number of nodes. */
   size: number;
-  /** Leave outdated nodes alone (workers). */
+  /** Do not replace outdated nodes. Worker pools only. Default: `false`. */
   skip_update?: boolean;
-  /** How the tags begin that name a finer place than a zone, such as `rack-`: nodes are spread over these places too. */
+  /**
+   * Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. Nodes are also spread
+   * across these domains.
+   */
   spread_by?: string | null;
-  /** How outdated nodes are replaced. */
+  /** Rolling update strategy for replacing outdated nodes. Default: `expand_first`. */
   strategy?: Strategy;
-  /** Subnet of its addresses; absent: the cluster's. */
+  /** ID of the subnet for the pool's nodes. Default: the cluster's subnet. */
   subnet?: string | null;
-  /** MAAS tags that a machine must carry, all of them. */
+  /** MAAS tags that a machine must have. All listed tags are required. */
   tags?: string[];
-  /** Node taints: as labels. */
+  /**
+   * Kubernetes taints for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
+   * changes.
+   */
   taints?: Taint[];
 }
 
-/** Where a pool stands. */
+/** Node counts and rolling update status of one pool. */
 export interface PoolStatus {
-  /** Nodes that take work. */
+  /** Number of nodes that are Ready and can run workloads. */
   available: number;
-  /** Machines that count against the pool's ceiling. */
+  /**
+   * Number of machines that count toward the pool's machine limit. By default, this includes machines that are being
+   * released.
+   */
   held: number;
-  /** Nodes that are or become nodes. */
+  /** Number of nodes that exist or are being created, excluding those whose machines are being released. */
   live: number;
-  /** How far it is. */
+  /** Progress of the pool toward its desired state. */
   progress: Progress;
-  /** The rollout. */
+  /** State of the pool's rolling update. */
   rollout: Rollout;
-  /** Nodes wanted. */
+  /** Desired number of nodes. */
   size: number;
-  /** Nodes at the target. */
+  /** Number of joined nodes that have the target revision and are in an allowed zone. */
   up_to_date: number;
 }
 
-/** Pools of machines as a user describes them: so many, with this image. */
+/**
+ * Desired configuration of one or more machine pools: the contents of `pools.yaml`.
+ *
+ * A machine pool is a group of MAAS machines that run the same image. Applying the document allocates and deploys
+ * missing machines, replaces outdated machines and releases surplus machines. It requires neither Palette nor
+ * Kubernetes.
+ */
 export interface PoolsDocument {
-  /** The Kubernetes cluster whose workers the machines are: their nodes are drained before they go. Their `user_data` has them join it. */
+  /**
+   * Kubernetes cluster in which the machines are worker nodes. If set, each node is drained before its machine is
+   * released or redeployed. Your `user_data` must join the machines to the cluster.
+   */
   kubernetes?: KubernetesWorkers | null;
-  /** How many machines of all pools MAAS deploys at a time: as many as its network and its image servers bear. */
+  /**
+   * Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a value that your
+   * network and image servers can handle. Default: 10.
+   */
   max_concurrent_deploys?: number;
-  /** `apply` does not begin if more machines in use would be lost: so many, or a share of those that there are, rounded down. */
+  /**
+   * Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
+   * fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
+   * Default: no limit.
+   */
   max_lost?: Pct | null;
-  /** Whose the machines are; it is written on them in MAAS. */
+  /**
+   * Name of this set of pools: 1 to 63 lowercase letters, digits and dashes. It is recorded on each machine in MAAS
+   * to mark ownership.
+   */
   name: string;
-  /** The pools. */
+  /** The machine pools to manage. */
   pools: MachinePool[];
-  /** Version of this shape: 1, also if it is left out. */
+  /** Version of the document format. Must be 1. Default: 1. */
   schema_version?: number;
 }
 
@@ -1913,11 +2159,11 @@ export interface PoolsPreview {
   toString(): string;
 }
 
-/** A place in a text: line and column, both counted from 1, columns in characters. */
+/** A line and column in a source text. */
 export interface Position {
-  /** Column in characters, from 1. */
+  /** Column number in characters, starting at 1. */
   column: number;
-  /** Line, from 1. */
+  /** Line number, starting at 1. */
   line: number;
 }
 
@@ -1936,13 +2182,16 @@ export interface Preflight {
   toString(): string;
 }
 
-/** How to preview. */
+/** Options for `preview`. */
 export interface PreviewOptions {
-  /** Also compare with the other strategy and with one more spare machine. */
+  /** Also simulate the opposite rolling update strategy, and the effect of one more spare machine. Default: `true`. */
   alternatives?: boolean;
-  /** Give up after this many steps. */
+  /** Maximum number of steps to simulate before the preview fails with `E_MAX_STEPS`. Default: 10000. */
   max_steps?: number;
-  /** Whose rules; absent: the engine's, or Cluster API's for what Palette manages. */
+  /**
+   * Rules to simulate. Default: Cluster API's rules for clusters that Palette or Cluster API manages, and the
+   * engine's rules otherwise.
+   */
   planner?: Planner | null;
 }
 
@@ -1966,69 +2215,81 @@ export interface Problem {
   toString(): string;
 }
 
-/** How far something is. */
+/** Progress of a cluster, gateway or pool toward its desired state. */
 export interface Progress {
-  /** Nodes as desired (when deleting: machines given back). */
+  /** Number of nodes that are in the desired state. During a deletion, the number of released machines. */
   done: number;
-  /** Likely end, at the median step times. */
+  /**
+   * Estimated completion time, based on median step durations, in milliseconds since the Unix epoch. Absent if it
+   * cannot be estimated.
+   */
   eta_ms?: number | null;
-  /** Nodes in all. */
+  /** Total number of nodes. */
   total: number;
 }
 
-/** An HTTP proxy; both addresses are needed. */
+/** HTTP proxy settings. Both `http_proxy` and `https_proxy` are required. */
 export interface Proxy {
-  /** File with the certificate of the authority that signed the proxy's. */
+  /** Path to the certificate of the CA that signed the proxy's TLS certificate. */
   ca_certificate?: string | null;
-  /** Proxy for `http://` addresses, without credentials. */
+  /** Proxy URL for `http://` requests. Put credentials in `user` and `password`, not in the URL. */
   http_proxy: string;
-  /** Proxy for `https://` addresses, without credentials. */
+  /** Proxy URL for `https://` requests. Put credentials in `user` and `password`, not in the URL. */
   https_proxy: string;
-  /** Hosts, domains (`.example.com`) and ranges that are reached directly: MAAS, the machines, pods and services belong here. */
+  /**
+   * Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. Must include the MAAS host, the machines'
+   * domain and subnet, and the pod and service CIDRs.
+   */
   no_proxy?: string[];
-  /** Where the user's password is read from. */
+  /** Where to read the password of `user` from. */
   password?: SecretSource | null;
-  /** The user, if the proxy asks for one. */
+  /** Username, if the proxy requires authentication. Requires `password`. */
   user?: string | null;
 }
 
 /** What an agreement is for. */
 export type Purpose = 'apply' | 'delete' | 'service';
 
-/** When a deployed machine counts as ready. */
+/** Readiness check for the deployed machines of a pool. */
 export interface ReadyCheck {
-  /** A TCP port that has to answer at one of the machine's addresses. */
+  /** TCP port that must accept connections on one of the machine's IP addresses. Default: no port check. */
   port?: number | null;
-  /** Seconds after which a machine in use that is no longer ready is replaced, or installed anew with `same_machine`. Absent: it is left as it is. */
+  /**
+   * Replace an in-use machine after it has been unready for this many seconds. With `same_machine`, the machine is
+   * redeployed instead. Default: never.
+   */
   replace_after_s?: number | null;
-  /** Seconds from its deployment. A new machine that takes longer is given back, and another one is tried. */
+  /**
+   * Time that a new machine has to become ready after deployment, in seconds. A machine that takes longer is
+   * released, and another machine is tried. Default: 900.
+   */
   within_s?: number;
 }
 
-/** What going from one document to another does to the nodes of a pool. */
+/** Whether a document change replaces the nodes of one pool, and which fields cause it. */
 export interface Rebuild {
-  /** The fields that do it: `/ssh_keys`, `/machines/min_cpu`. */
+  /** Paths of the changed fields that cause the replacement, such as `/ssh_keys` or `/machines/min_cpu`. */
   because: string[];
-  /** The pool. */
+  /** Name of the pool. */
   pool: string;
-  /** Whether its nodes are replaced. */
+  /** Whether the change replaces the pool's nodes. */
   replaced: boolean;
 }
 
-/** A fact that the host writes down. */
+/** The timestamp that a `Record` action stores. */
 export type RecordField = 'joined_ms' | 'provisioned_ms' | 'update_started_ms' | 'requested_ms';
 
-/** Why a request was not accepted. */
+/** Error that explains why the engine rejected a request or could not parse its input. */
 export interface Refusal {
-  /** The values in the message. */
+  /** The values in the message, in machine-readable form. */
   args: Record<string, unknown>;
-  /** Code. */
+  /** Stable code that identifies the problem, such as `E_CAPACITY`. */
   code: Code;
-  /** What to do. */
+  /** Suggested fix. May be empty. */
   hint: string;
-  /** What is the matter. */
+  /** Human-readable description of the problem. */
   message: string;
-  /** The same request may be accepted after this many milliseconds. */
+  /** Time after which the same request may succeed, in milliseconds. Absent if no such time is known. */
   retry_after_ms?: number | null;
 }
 
@@ -2045,23 +2306,37 @@ export interface ReleasedPools {
 }
 
 /**
- * What is done with a server in use that is silent, before another one takes its place: see `ready.replace_after_s`. A step comes only if those before have not
- * helped; one without its time is left out. Kubernetes can ask for a restart or another server by a label on the node, at any time.
+ * Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
+ *
+ * Steps run in order until the machine recovers, and a step without a delay is skipped. You can also request a restart
+ * or a replacement at any time by labeling the Kubernetes node.
  */
 export interface Repair {
-  /** If more machines of the pool are silent at once, none is touched: the network is the likelier cause. So many, or a share of them, at least one. */
+  /**
+   * Suspend repairs while more than this number or percentage of the pool's machines are unreachable, because a
+   * network failure is then more likely. The limit is never less than one machine. Default: `40%`.
+   */
   max_unhealthy?: Pct;
-  /** Seconds of silence after which its power is cut and switched on again. */
+  /** Power-cycle a machine after it has been unreachable for this many seconds. Default: skip this step. */
   power_cycle_after_s?: number | null;
-  /** The label by which somebody asks for another server in place of a node's. Empty: nobody can. */
+  /**
+   * Node label (`key=value`) that requests a replacement machine. An empty string disables such requests.
+   * Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
+   */
   replace_label?: string;
-  /** Seconds of silence after which it is shut down and started. */
+  /** Shut down and restart a machine after it has been unreachable for this many seconds. Default: skip this step. */
   restart_after_s?: number | null;
-  /** The label by which somebody asks for a restart of a node; it is removed after that. Empty: nobody can. */
+  /**
+   * Node label (`key=value`) that requests a restart. The label is removed after the restart. An empty string
+   * disables such requests. Default: `nke.nvidia.com/reboot=requested-by-nvsentinel`.
+   */
   restart_label?: string;
-  /** Seconds of silence after which it is tested. One that fails is not started again. */
+  /**
+   * Run `tests` on a machine after it has been unreachable for this many seconds. A machine that fails is not
+   * started again. Default: skip this step.
+   */
   test_after_s?: number | null;
-  /** Names or tags of MAAS's testing scripts for that. Needs an administrator's key. */
+  /** Names or tags of the MAAS testing scripts to run after `test_after_s`. Requires a MAAS admin API key. */
   tests?: string[];
 }
 
@@ -2093,92 +2368,97 @@ export interface RepairedServers {
   toString(): string;
 }
 
-/** Whether a change that replaces nodes is approved. */
+/** Approval state of a repave, which is a change that replaces nodes. */
 export type Repave = 'approved' | 'pending' | 'reverted';
 
-/** A user's request, judged by `admit` and, accepted, written into `Desired`. */
+/**
+ * A request to change the desired state, such as creating, updating or deleting a cluster.
+ *
+ * Pass it to `preview`) to simulate it, or to `admit` to validate it and get the
+ * new desired state.
+ */
 export type Request = {
-  /** The cluster. */
+  /** Spec of the cluster to create. */
   cluster: ClusterSpec;
   kind: 'create';
-  /** Accept it although machines are short now; it waits. */
+  /** If there are too few machines, queue the cluster instead of rejecting the request. Default: `false`. */
   queue_if_short?: boolean;
 } | {
-  /** The cluster as it should be. */
+  /** The cluster's complete new spec. */
   cluster: ClusterSpec;
   kind: 'update';
 } | {
-  /** Who asks. */
+  /** Role of the user who makes the request. */
   actor_role: Role;
-  /** Cluster. */
+  /** Name of the cluster to delete. */
   id: string;
   kind: 'delete';
 } | {
-  /** Who asks. */
+  /** Role of the user who makes the request. */
   actor_role: Role;
-  /** Cluster. */
+  /** Name of the cluster to abort. */
   id: string;
   kind: 'abort';
 } | {
-  /** Who asks: administrators only. */
+  /** Role of the user who makes the request. Must be a tenant admin or project admin. */
   actor_role: Role;
-  /** Cluster. */
+  /** Name of the cluster to force-delete. */
   id: string;
   kind: 'force_delete';
-  /** Why. */
+  /** Free-text reason for the force delete. */
   reason?: string;
 } | {
-  /** Cluster. */
+  /** Name of the cluster to pause. */
   id: string;
   kind: 'pause';
 } | {
-  /** Cluster. */
+  /** Name of the cluster to resume. */
   id: string;
   kind: 'resume';
-  /** Only this pool. */
+  /** Restart only the suspended rolling update of this pool. Default: all pools. */
   pool?: string | null;
 } | {
-  /** Cluster. */
+  /** Name of the cluster that has the pending repave. */
   id: string;
   kind: 'approve_repave';
 } | {
-  /** Cluster. */
+  /** Name of the cluster that has the pending repave. */
   id: string;
   kind: 'revert_repave';
 } | {
   kind: 'begin_maintenance';
-  /** Which. */
+  /** The machines to put into maintenance. */
   machines: MachineSet;
 } | {
   kind: 'end_maintenance';
-  /** Which. */
+  /** The machines to return to service. Must equal the set that began the maintenance. */
   machines: MachineSet;
 } | {
-  /** Cluster. */
+  /** Name of the node's cluster. */
   id: string;
   kind: 'confirm_off';
-  /** Node. */
+  /** Name of the node that is powered off. */
   node: string;
 } | {
   kind: 'create_pcg';
-  /** The gateway. */
+  /** Spec of the gateway to create. */
   pcg: PcgSpec;
 } | {
-  /** Gateway. */
+  /** Name of the gateway to resize. */
   id: string;
   kind: 'resize_pcg';
-  /** Nodes. */
+  /** New number of nodes. */
   size: number;
 } | {
-  /** Gateway. */
+  /** Name of the gateway to upgrade. */
   id: string;
-  /** Its Kubernetes version. */
+  /** Kubernetes version of the new nodes. Default: the current version. */
   k8s_version?: Version | null;
   kind: 'upgrade_pcg';
-  /** New revision. */
+  /** Revision (configuration hash) of the new nodes. */
   revision: string;
 } | {
-  /** Gateway. */
+  /** Name of the gateway to delete. */
   id: string;
   kind: 'delete_pcg';
 };
@@ -2202,54 +2482,54 @@ export interface Resource {
 /** What kind of thing a `Resource` is. */
 export type ResourceKind = 'cluster' | 'machine' | 'cloud_account' | 'gateway' | 'dns_name' | 'object';
 
-/** Who asks: only administrators may force a delete. */
+/** Palette role of the user who makes a request. Only admins can force-delete a cluster. */
 export type Role = 'tenant_admin' | 'project_admin' | 'other';
 
-/** Where a pool's rollout stands. */
+/** State of a pool's rolling update. */
 export type Rollout = 'idle' | 'awaiting_approval' | 'progressing' | 'complete' | 'complete_except_locked' | 'paused' | {
   waiting: string;
 } | {
   frozen: string;
 };
 
-/** Of a rollout. */
+/** State that the engine remembers about a pool's rolling update. */
 export interface RolloutMemory {
-  /** The machines they failed on. */
+  /** MAAS system IDs of the machines on which new nodes failed. */
   failed_machines?: string[];
-  /** When one last failed. */
+  /** Time at which a new node last failed, in milliseconds since the Unix epoch. */
   failed_ms?: number | null;
-  /** Nodes at target that failed since one at target last became Active. */
+  /** Number of new nodes that have failed since the last successful node of the target revision. */
   failures?: number;
-  /** When it was frozen. */
+  /** Time at which the rolling update was suspended, in milliseconds since the Unix epoch. */
   frozen_ms?: number | null;
-  /** When a node last became Active or Gone. */
+  /** Time of the most recent progress, such as a node becoming active or being removed. */
   last_progress_ms: number;
-  /** Its target. */
+  /** Target revision of the rolling update. */
   revision: string;
-  /** When it began. */
+  /** Time at which the rolling update began, in milliseconds since the Unix epoch. */
   started_ms: number;
 }
 
-/** One kind of scan. */
+/** Settings for one type of scan. */
 export interface Scan {
-  /** When it runs. */
+  /** Cron schedule for the scan. */
   schedule: Schedule;
 }
 
-/** Which scans run, and when. */
+/** Schedules for Palette's compliance and security scans. */
 export interface ScanPolicy {
-  /** Configuration security, against the CIS benchmark. */
+  /** kube-bench scan, which checks the cluster configuration against the CIS benchmark. Default: disabled. */
   kube_bench?: Scan | null;
-  /** Penetration testing. */
+  /** kube-hunter scan, which runs penetration tests. Default: disabled. */
   kube_hunter?: Scan | null;
-  /** Conformance testing. */
+  /** Sonobuoy scan, which runs the Kubernetes conformance tests. Default: disabled. */
   sonobuoy?: Scan | null;
 }
 
 /** A cron expression of five fields: minute, hour, day of the month, month, day of the week. */
 export type Schedule = string;
 
-/** Where a secret is read from when it is needed: `{env: MAAS_API_KEY}`, `{file: /run/secrets/maas}` or `prompt`. */
+/** Where to read a secret from: `{env: MAAS_API_KEY}`, `{file: /run/secrets/maas}` or `prompt`. */
 export type SecretSource = 'prompt' | {
   env: string;
 } | {
@@ -2288,7 +2568,7 @@ export interface ServicedPools {
   toString(): string;
 }
 
-/** How bad a finding is. */
+/** Whether a finding is an error or a warning. */
 export type Severity = 'error' | 'warning';
 
 /** A server that does not answer, or that somebody has named. */
@@ -2307,125 +2587,137 @@ export interface SilentServer {
   why: string;
 }
 
-/** State of a cluster (Pending … Deleted) or gateway (Installing, Running, Upgrading, Resizing, Deleting, Deleted). */
+/** Lifecycle state of a cluster or gateway. `Installing`, `Upgrading` and `Resizing` apply only to gateways. */
 export type State = 'pending' | 'provisioning' | 'running' | 'updating' | 'aborting' | 'deleting' | 'deleted' | 'installing' | 'upgrading' | 'resizing';
 
-/** Where a cluster or gateway stands. */
+/** Status of one cluster or gateway. */
 export interface Status {
-  /** What else holds. */
+  /** Active conditions, such as `Degraded` or `CapacityShort`. */
   conditions: Condition[];
-  /** When it last got anywhere. */
+  /** Time of the most recent progress, such as a node joining, in milliseconds since the Unix epoch. */
   last_progress_ms?: number | null;
-  /** Its pools. */
+  /** Status of each pool, keyed by name. */
   pools: Record<string, PoolStatus>;
-  /** How far it is. */
+  /** Progress toward the desired state, summed over all pools. */
   progress: Progress;
-  /** Place among those that wait to start, from 1. */
+  /** Position in the queue of clusters that are waiting to be provisioned, starting at 1. */
   queue_position?: number | null;
-  /** State. */
+  /** Lifecycle state, such as `running` or `updating`. */
   state: State;
 }
 
-/** What happens at one moment. */
+/** One step of a plan: the actions that start at the same simulated time. */
 export interface Step {
-  /** What. */
+  /** Actions that start in this step. */
   actions: Action[];
-  /** When. */
+  /** Simulated time of the step, in milliseconds since the Unix epoch. */
   at_ms: number;
-  /** Why. */
+  /** Explanations for the step's actions. */
   why: Explain[];
 }
 
-/** How long a step takes. */
+/** Expected duration and deadline of one step, such as deploying a machine. */
 export interface StepTime {
-  /** After this it has failed. */
+  /** Time after which the step counts as failed, in seconds. */
   deadline_s: number;
-  /** In half of all cases. */
+  /** Median duration, in seconds. */
   p50_s: number;
-  /** In nine of ten cases. */
+  /** 90th-percentile duration, in seconds. */
   p90_s: number;
 }
 
-/** How outdated nodes are replaced. */
+/** Rolling update strategy for replacing outdated nodes. */
 export type Strategy = 'expand_first' | 'contract_first' | {
   custom: {
-    /** Nodes above the size; a percentage rounds up. */
+    /**
+     * Maximum number of nodes above the pool's size during an update. Accepts a number or a percentage (rounded
+     * up).
+     */
     max_surge: Pct;
-    /** Nodes below the size; a percentage rounds down. */
+    /** Maximum number of unavailable nodes during an update. Accepts a number or a percentage (rounded down). */
     max_unavailable: Pct;
   };
 };
 
-/** A MAAS subnet. */
+/** Observed state of a MAAS subnet. */
 export interface Subnet {
-  /** Its range. */
+  /** CIDR of the subnet, such as `10.10.0.0/24`. */
   cidr: string;
-  /** Addresses that can still be given out. */
+  /** Number of IP addresses that MAAS can still assign. */
   free_ips?: number;
-  /** Gateway address. */
+  /** IP address of the subnet's default gateway. */
   gateway?: string | null;
-  /** Its id. */
+  /** ID by which cluster and pool specs refer to the subnet. */
   id: string;
-  /** Reserved ranges. */
+  /** Reserved IP ranges of the subnet, as CIDRs. */
   reserved?: string[];
 }
 
-/** Addresses needed of a subnet. */
+/** Number of IP addresses needed in one subnet. */
 export interface SubnetUse {
-  /** Free addresses and those in use, less the peak; 0 for a subnet that was not handed in, of which no addresses are counted. */
+  /**
+   * IP addresses that remain free at the peak, or a negative number for a shortage. Always 0 for a subnet that was
+   * not in the input.
+   */
   headroom: number;
-  /** At most, while rolling. */
+  /** Maximum number of IP addresses needed during a rolling update. */
   peak: number;
-  /** When nothing is being replaced. */
+  /** IP addresses needed when no rolling update is in progress. */
   steady: number;
 }
 
-/** A node taint. */
+/** A Kubernetes node taint. */
 export interface Taint {
-  /** `NoSchedule`, `PreferNoSchedule` or `NoExecute` (checked by `validate`). */
+  /** Effect of the taint: `NoSchedule`, `PreferNoSchedule` or `NoExecute`. */
   effect: string;
-  /** Key. */
+  /** Key of the taint, such as `example.com/gpu`. */
   key: string;
-  /** Value. */
+  /** Optional value of the taint. */
   value?: string | null;
 }
 
-/** Step times, learned by the host. */
+/**
+ * Expected durations and deadlines of each step, for estimates and timeouts. You can replace the defaults with your
+ * own measurements.
+ */
 export interface Timings {
-  /** Allocate a machine. */
+  /** Time to allocate a machine. */
   allocate?: StepTime;
-  /** Deploy it (the deadline lies after MAAS's own 30 minutes). */
+  /** Time to deploy a machine. The default deadline is longer than MAAS's own 30-minute timeout. */
   deploy?: StepTime;
-  /** Drain a node. */
+  /** Time to drain a node. */
   drain?: StepTime;
-  /** From deployed to a node that reports. */
+  /** Time from the end of a deployment until the node registers with Kubernetes. */
   join?: StepTime;
-  /** Power on or cycle until the node is ready again. */
+  /** Time from powering on or power-cycling a machine until its node is Ready again. */
   power?: StepTime;
-  /** Erase quickly. */
+  /** Time for a quick disk erase. */
   quick_erase?: StepTime;
-  /** Release a machine. */
+  /** Time to release a machine, excluding disk erasure. */
   release?: StepTime;
-  /** Move the leader, remove the member. */
+  /** Time to transfer etcd leadership and remove an etcd member. */
   remove?: StepTime;
-  /** Erase fully. */
+  /** Throughput of a secure (full) disk erase. */
   secure_erase?: EraseRate;
-  /** Learner, promotion, ready for `settle_s`. */
+  /**
+   * Time from registration until the node has been Ready for `settle_s`. For a control-plane node, this includes
+   * promoting its etcd learner.
+   */
   settle?: StepTime;
 }
 
-/** Yes, no, or not known. */
+/** True, false or unknown. */
 export type Tri = true | false | 'unknown';
 
-/** What would change a verdict. */
+/** An event or operator action that would end a wait. */
 export interface Unblock {
-  /** Which. */
+  /** Details, such as the node name, the expected time (`at_ms`, `eta_ms`) or the operator's task (`do`). */
   args: Record<string, unknown>;
-  /** What kind of thing. */
+  /** What the engine is waiting for, such as a machine or an approval. */
   kind: UnblockKind;
 }
 
-/** Kinds of things that are waited for. */
+/** What the engine is waiting for. */
 export type UnblockKind = 'time' | 'machine' | 'node' | 'etcd' | 'control_plane' | 'gateway' | 'approval' | 'operator';
 
 /** What of a cluster was begun and is not done yet. */
@@ -2465,72 +2757,107 @@ export interface UpdatedCluster {
   toString(): string;
 }
 
-/** What became of something. */
+/** Outcome of a rule for a cluster, pool or node. */
 export type Verdict = 'did' | 'waiting' | 'blocked' | 'refused';
 
 /** A Kubernetes version. */
 export type Version = string;
 
-/** A worker pool. */
+/** One entry of `workers` in a cluster document: a pool of identically configured worker nodes. */
 export interface WorkerPoolDocument {
-  /** How long draining a node may take, in seconds. */
+  /** Time allowed for draining a node, in seconds. Palette ignores it. Default: 900. */
   drain_deadline_s?: number;
-  /** How MAAS erases the disks of a released machine. */
+  /**
+   * How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
+   * Palette and Cluster API, the MAAS settings apply. Default: `none`.
+   */
   erase?: Erase;
-  /** Whether the nodes run from memory: nothing is written to their disks. Through Cluster API only; needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1. */
+  /**
+   * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
+   * 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+   */
   in_memory?: boolean;
-  /** Labels of the nodes. */
+  /** Kubernetes labels to set on the pool's nodes. Default: none. */
   labels?: Record<string, string>;
-  /** Which machines it takes. */
+  /** Constraints for allocating the pool's MAAS machines. */
   machines: MachineRequirements;
-  /** How many nodes are replaced at a time. */
+  /**
+   * Maximum number of nodes that are replaced at the same time. Palette uses only `rolling_update` for this.
+   * Default: 1.
+   */
   max_parallel?: number;
-  /** Most nodes of an autoscaled pool; an autoscaler must run in the cluster. */
+  /** Maximum number of nodes for autoscaling. Requires `min_size`, and an autoscaler that runs in the cluster. */
   max_size?: number | null;
-  /** No unhealthy node is replaced while more than this many are unhealthy; through Cluster API none ever is with 0. */
+  /**
+   * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
+   * API, 0 disables replacement. Palette ignores it. Default: `40%`.
+   */
   max_unhealthy?: Pct;
-  /** Least number of nodes of an autoscaled pool. */
+  /** Minimum number of nodes for autoscaling. Requires `max_size`. */
   min_size?: number | null;
-  /** Name of the pool, unique in the cluster; its nodes are called `{name}-1`, `{name}-2`, … */
+  /**
+   * Name of the pool, which must be unique in the cluster. The engine names its nodes `{name}-1`, `{name}-2` and so
+   * on.
+   */
   name: string;
-  /** Least time between two replaced nodes, in seconds. */
+  /** Minimum time between two node replacements, in seconds. Default: 0. */
   node_repave_interval_s?: number;
-  /** What happens then. */
+  /**
+   * What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
+   * PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+   */
   on_drain_deadline?: OnDrainDeadline;
-  /** What Expand First does when no spare machine fits. */
+  /**
+   * What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
+   * and Cluster API always wait once the update has started. Default: `wait`.
+   */
   on_no_spare?: OnNoSpare;
   /**
-   * Whether the nodes are virtual machines, which MAAS makes on its VM hosts: as large as `machines` says, with a disk of 60 GB if that says none.
-   * Resource pool, zones and tags are those of the hosts.
+   * Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
+   * with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
    */
   on_vm_hosts?: boolean;
-  /** Host names of the nodes that go first when the pool gets smaller; absent: Palette chooses. */
+  /** Hostnames of the nodes to remove first when the pool is scaled down. By default, the back end chooses the nodes. */
   remove_first?: string[];
-  /** How outdated nodes are replaced: `expand_first`, `contract_first` or `custom` with `max_surge` and `max_unavailable`. */
+  /**
+   * Strategy for replacing outdated nodes: `expand_first`, `contract_first`, or `custom` with `max_surge` and
+   * `max_unavailable`. Default: `expand_first`.
+   */
   rolling_update?: Strategy;
-  /** Number of nodes; with `min_size` and `max_size` the pool begins with it, and the autoscaler decides from then on. */
+  /**
+   * Number of nodes. If `min_size` and `max_size` are set, this is only the initial size, and the cluster autoscaler
+   * changes it afterwards.
+   */
   size: number;
-  /** Leave outdated nodes as they are. With Palette they keep their versions until this is `false` again, and are replaced then. */
+  /**
+   * Do not replace the pool's outdated nodes. With Palette, the nodes keep their versions until you set this back to
+   * `false`, and are replaced then. Default: `false`.
+   */
   skip_update?: boolean;
-  /** Taints of the nodes. */
+  /** Kubernetes taints to set on the pool's nodes. Default: none. */
   taints?: Taint[];
 }
 
-/** Everything `decide` reads. */
+/**
+ * The complete input of the engine: current time, desired state, observed state, memory and policy.
+ *
+ * The engine reads nothing else, so the same `World` always gives the same result. Before each call to
+ * `decide`, update `now_ms` and `observed`, and copy `memory` from the previous decision.
+ */
 export interface World {
-  /** What is wanted. */
+  /** Desired state of all clusters and gateways. */
   desired?: Desired;
-  /** What the previous decision asked to be kept; losing it is safe. */
+  /** The `memory` of the previous decision. Losing it is safe. */
   memory?: Memory;
-  /** The host's clock at this call. */
+  /** The caller's current time, in milliseconds since the Unix epoch. */
   now_ms: number;
-  /** What was seen. */
+  /** Observed state of MAAS, Kubernetes and etcd. */
   observed?: Observed;
-  /** Limits, timings and tolerances. */
+  /** Limits, timeouts and step durations. */
   policy?: Policy;
 }
 
-/** @internal Types that print as words, with the fields that hold others. */
+/** @internal Types that have a text representation, and the fields that contain such types. */
 export const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {
   Admission: { prints: false, fields: { warnings: 'Finding' } },
   AppliedCluster: { prints: true, fields: { changes: 'ClusterChange', warnings: 'Problem' } },

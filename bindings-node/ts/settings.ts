@@ -1,36 +1,37 @@
 // Made by `make generate` from the settings that all clients share.
 
-/** How a client is configured beside its URL and its credentials. */
+/** Client settings other than the URL and credentials. */
 export interface Settings {
   /**
-   * The longest time for one attempt, from sending to the last byte. Default 2 minutes. A list may take six times as
-   * long in all, with no longer silence than this; default 5 minutes of silence. In milliseconds.
+   * Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes. For a list,
+   * this is the maximum time without receiving data (default: 5 minutes), and the whole list can take six times as
+   * long. In milliseconds.
    */
   timeoutMs?: number | undefined;
-  /** The longest time to connect. Default 10 seconds. In milliseconds. */
+  /** Timeout for establishing a connection. Default: 10 seconds. In milliseconds. */
   connectTimeoutMs?: number | undefined;
-  /** The most attempts of one call, the first included. Default 4. */
+  /** Maximum number of attempts for one call, including the first. Default: 4. */
   maxAttempts?: number | undefined;
-  /** How many requests are under way at most. Default 8. */
+  /** Maximum number of concurrent requests. Default: 8. */
   maxInFlight?: number | undefined;
-  /** The application in the User-Agent, e.g. `provisioner/1.2`. */
+  /** The application name to add to the `User-Agent` header, such as `provisioner/1.2`. */
   application?: string | undefined;
-  /** Headers on every request, e.g. for tracing. */
+  /** Extra headers to send with every request, for example for tracing. */
   headers?: Record<string, string> | undefined;
-  /** Goes through this proxy instead of what `HTTP_PROXY` and its kin say. Loopback never goes through one. */
+  /** The URL of the proxy to use, instead of `HTTP_PROXY` and related variables. Loopback requests bypass the proxy. */
   proxy?: string | undefined;
-  /** Goes through no proxy. */
+  /** Do not use a proxy, even if the environment configures one. */
   noProxy?: boolean | undefined;
-  /** Trusts the authorities in this PEM file, beside the usual ones. */
+  /** Path of a PEM file with CA certificates to trust, in addition to the default CAs. */
   caFile?: string | undefined;
-  /** Trusts the authorities in this PEM text, beside the usual ones. */
+  /** CA certificates to trust, as PEM text, in addition to the default CAs. */
   caPem?: string | undefined;
-  /** Trusts only the authorities given here, not the usual ones. */
+  /** Trust only the CAs in `ca_file` and `ca_pem`, not the default CAs. */
   onlyTheseCa?: boolean | undefined;
-  /** Presents this certificate and private key, both in one PEM text. */
+  /** The client certificate and its private key for mutual TLS, in one PEM text. */
   clientIdentityPem?: string | undefined;
-  /** Expects this name in the server's certificate instead of the URL's host. */
+  /** The name to verify in the server's certificate, instead of the host in the URL. */
   serverName?: string | undefined;
-  /** Accepts any certificate from anybody: whoever sits on the path reads the API key. */
+  /** Disable certificate verification. Anyone who can intercept the connection can then read the API key. */
   dangerAcceptAnyCertificate?: boolean | undefined;
 }

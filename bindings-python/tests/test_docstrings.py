@@ -12,18 +12,16 @@ from pathlib import Path
 
 import pytest
 
-from palette_maas import Error, testbed
+from palette_maas import Error, maas, palette, testbed
 from palette_maas.driver import ClusterDocument, Driver, GatewayDocument, Operation
-from palette_maas.maas import _by_hand as maas_base
-from palette_maas.palette import _by_hand as palette_base
 from palette_maas.pools import PoolDriver, PoolsDocument
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 
 # Each documented object, with text that its example must print.
 CASES = {
-    "maas.Client": (maas_base.Blocking, "node02"),
-    "palette.Client": (palette_base.Blocking, "maas-infra"),
+    "maas.Client": (maas.Client, "node02"),
+    "palette.Client": (palette.Client, "maas-infra"),
     "Driver": (Driver, "Running"),
     "Driver.cluster_api": (Driver.cluster_api, "lab.test"),
     "ClusterDocument": (ClusterDocument, "name: edge-lab"),

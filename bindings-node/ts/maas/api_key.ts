@@ -2,47 +2,39 @@
 
 import { type CallOptions, Calls, type Secret } from '../calls.js';
 
-/** One of the user's API keys, without its secret part. */
+/** One of the current user's API keys, without the token secret. */
 export interface StoredApiKey {
-  /** The name. */
+  /** The name of the API key. */
   name: string;
-  /** The second part of the key, by which it is renamed and deleted. */
+  /** The token key (the second part of the API key). Use it to rename or delete the key. */
   token_key: string;
 }
 
-/** The user's own API keys. */
+/** Manages the current user's API keys. */
 export class ApiKeys extends Calls {
-  /**
-   * All keys, without their secret parts.
-   *
-   * @throws Those of any call.
-   */
+  /** Lists your API keys, without their secrets. */
   async list(call?: CallOptions): Promise<StoredApiKey[]> {
     return this._value('ApiKeys.list', {}, {}, call);
   }
 
-  /**
-   * Makes a key: `consumer:token:secret`, as the client's builder takes it.
-   *
-   * @throws Those of any call.
-   */
+  /** Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder. */
   async create(options?: { name?: string | undefined } & CallOptions, call?: CallOptions): Promise<Secret> {
     return this._secret('ApiKeys.create', {}, options, call);
   }
 
   /**
-   * Renames a key.
+   * Renames an API key.
    *
-   * @throws `NOT_FOUND` if the user has none like it.
+   * @throws `NOT_FOUND` if you have no API key with this token key.
    */
   async rename(token_key: string | Pick<StoredApiKey, 'token_key'>, name: string, call?: CallOptions): Promise<void> {
     await this._value('ApiKeys.rename', { token_key, name }, {}, call);
   }
 
   /**
-   * Deletes a key; clients with it are refused from now on.
+   * Deletes an API key. MAAS rejects any further requests that use it.
    *
-   * @throws `NOT_FOUND` if the user has none like it.
+   * @throws `NOT_FOUND` if you have no API key with this token key.
    */
   async delete(token_key: string | Pick<StoredApiKey, 'token_key'>, call?: CallOptions): Promise<void> {
     await this._value('ApiKeys.delete', { token_key }, {}, call);

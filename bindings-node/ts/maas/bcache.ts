@@ -6,78 +6,78 @@ import type { CacheSet } from './cache_set.js';
 import type { Partition } from './partition.js';
 
 /**
- * What a bcache does with what is written.
+ * The bcache write policy.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const CacheMode = {
-  /** It goes to the fast device and later to the slow one. */
+  /** Writes go to the cache first and are flushed to the backing device later. */
   WriteBack: 'writeback',
-  /** It goes to both. */
+  /** Writes go to both the cache and the backing device. */
   WriteThrough: 'writethrough',
-  /** It goes to the slow device only. */
+  /** Writes bypass the cache and go directly to the backing device. */
   WriteAround: 'writearound',
 } as const;
 export type CacheMode = (typeof CacheMode)[keyof typeof CacheMode];
 
-/** A slow device behind a fast one. */
+/** A bcache device: a slow backing device cached by a fast device, such as an SSD. */
 export interface Bcache {
-  /** The number. */
+  /** The ID of the bcache. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The UUID. */
+  /** The UUID of the bcache. */
   uuid: string | null;
-  /** The name. */
+  /** The name of the bcache. */
   name: string;
-  /** The fast device. */
+  /** The cache set (the fast device) that caches the backing device. */
   cache_set: CacheSet | null;
-  /** The slow device. */
+  /** The backing device (the slow device that is cached). */
   backing_device: BlockDevice | Partition | null;
-  /** The size, in bytes. */
+  /** The size of the bcache, in bytes. */
   size: number;
-  /** The size, in words. */
+  /** The size as human-readable text. */
   human_size: string;
-  /** The block device that it makes. */
+  /** The virtual block device that the bcache provides. */
   virtual_device: BlockDevice | null;
-  /** What it does with what is written. */
+  /** The bcache write policy: `writeback`, `writethrough` or `writearound`. */
   cache_mode: CacheMode | null;
-  /** Whether more fields exist than are shown. */
+  /** Whether MAAS returned only some of this object's fields. */
   incomplete: boolean | null;
-  /** Its path on the server. */
+  /** The API path of the bcache. */
   resource_uri: string | null;
 }
 
-/** What a bcache is to have. */
+/** Settings for creating or updating a bcache. */
 export interface BcacheOptions {
-  /** The name. MAAS refuses a new one without. */
+  /** The name of the bcache. Required when you create one. */
   name?: string | undefined;
-  /** The UUID. Default: a new one. */
+  /** The UUID of the bcache. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** The number of the fast device's cache set. */
+  /** The ID of the cache set to use. */
   cache_set?: number | Pick<CacheSet, 'id'> | undefined;
-  /** The number of the slow device. */
+  /** The ID of the block device to use as the backing device. */
   backing_device?: number | Pick<BlockDevice, 'id'> | undefined;
-  /** The number of the slow partition. */
+  /** The ID of the partition to use as the backing device. */
   backing_partition?: number | Pick<Partition, 'id'> | undefined;
-  /** What it does with what is written. */
+  /** The bcache write policy: `writeback`, `writethrough` or `writearound`. */
   cache_mode?: CacheMode | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The bcaches of a node. They can be changed while the machine is Ready or Allocated. */
+/** Manages the bcache devices of a node. The machine must be Ready or Allocated to change them. */
 export class Bcaches extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All bcaches of the node.
+   * Lists all bcaches of the node.
    *
    * @throws `NOT_FOUND` if there is no such bcache.
    */
@@ -86,7 +86,7 @@ export class Bcaches extends Calls {
   }
 
   /**
-   * One bcache.
+   * Gets a bcache.
    *
    * @throws `NOT_FOUND` if there is no such bcache.
    */
@@ -95,16 +95,16 @@ export class Bcaches extends Calls {
   }
 
   /**
-   * Makes a bcache; its `virtual_device` is then formatted and mounted like a disk. Needs an administrator.
+   * Creates a bcache. You can then format and mount its `virtual_device` like a disk. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` without a cache set or a slow device.
+   * @throws `BAD_REQUEST` if the cache set or the backing device is missing.
    */
   async create(options?: BcacheOptions & CallOptions, call?: CallOptions): Promise<Bcache> {
     return this._value('Bcaches.create', {}, options, call);
   }
 
   /**
-   * Changes a bcache. Needs an administrator.
+   * Updates a bcache. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such bcache.
    */
@@ -113,7 +113,7 @@ export class Bcaches extends Calls {
   }
 
   /**
-   * Takes a bcache apart. Answers whether there was one. Needs an administrator.
+   * Deletes a bcache. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such bcache.
    */

@@ -5,121 +5,124 @@ import type { Filesystem, FormatOptions } from './filesystem.js';
 import type { Partition } from './partition.js';
 
 /**
- * What a block device is.
+ * Whether a block device is physical or virtual.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const BlockDeviceType = {
-  /** A disk. */
+  /** A physical disk. */
   Physical: 'physical',
-  /** Made of others: a logical volume, a RAID, a bcache. */
+  /** A device built on other devices: a logical volume, a RAID or a bcache. */
   Virtual: 'virtual',
 } as const;
 export type BlockDeviceType = (typeof BlockDeviceType)[keyof typeof BlockDeviceType];
 
 /** A block device of a machine. */
 export interface BlockDevice {
-  /** The number. */
+  /** The ID of the block device. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The name, e.g. `sda`. */
+  /** The device name, such as `sda`. */
   name: string;
-  /** What it is. */
+  /** Whether the block device is physical or virtual. */
   kind: BlockDeviceType;
-  /** The UUID, if it is virtual. */
+  /** The UUID of the block device. Only virtual devices have one. */
   uuid: string | null;
-  /** The path under `/dev`. */
+  /** The device path under `/dev`. */
   path: string;
-  /** A lasting path under `/dev`. */
+  /** A persistent device path, such as one under `/dev/disk/by-id`. */
   id_path: string | null;
   /** The disk's model. */
   model: string | null;
   /** The disk's serial number. */
   serial: string | null;
-  /** The disk's firmware. */
+  /** The disk's firmware version. */
   firmware_version: string | null;
-  /** The size, in bytes. */
+  /** The size of the block device, in bytes. */
   size: number;
-  /** The size of a block, in bytes. */
+  /** The block size, in bytes. */
   block_size: number;
-  /** What is not used yet, in bytes. */
+  /** The unused space, in bytes. */
   available_size: number;
-  /** What is used, in bytes. */
+  /** The used space, in bytes. */
   used_size: number;
-  /** What it is used for, in words. */
+  /** A human-readable summary of what the block device is used for. */
   used_for: string;
-  /** Tags, e.g. `ssd`, `rotary`. */
+  /** The tags of the block device, such as `ssd` or `rotary`. */
   tags: string[];
-  /** The filesystem on it, if it has no partitions. */
+  /** The filesystem on the whole device, if it has no partitions. */
   filesystem: Filesystem | null;
-  /** `MBR`, `GPT` or none. */
+  /** The partition table type, `MBR` or `GPT`, if the device has a partition table. */
   partition_table_type: string | null;
-  /** The partitions. */
+  /** The partitions on the block device. */
   partitions: Partition[];
-  /** The storage pool of the VM host that holds it. */
+  /** The VM host storage pool that contains the disk. */
   storage_pool: string | null;
-  /** The number of the NUMA node. */
+  /** The index of the NUMA node that the block device is attached to. */
   numa_node: number | null;
-  /** Whether a call that changes it found it as asked, so that nothing was done. */
+  /**
+   * `true` if the call that returned this block device changed nothing because it was already in the requested
+   * state.
+   */
   unchanged: boolean;
-  /** Its path on the server. */
+  /** The API path of the block device. */
   resource_uri: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: BlockDeviceType;
 }
 
-/** Beside name, size and block size, what a new disk has: model and serial number, or a lasting path. */
+/** Settings for a new disk. Identify the disk by model and serial number, or by `id_path`. */
 export interface CreateBlockDevice {
   /** The disk's model. */
   model?: string | undefined;
   /** The disk's serial number. */
   serial?: string | undefined;
-  /** A lasting path under `/dev`, if there are no model and serial number. */
+  /** A persistent device path, such as one under `/dev/disk/by-id`. Use it if there is no model and serial number. */
   id_path?: string | undefined;
-  /** The number of the NUMA node. */
+  /** The index of the NUMA node that the block device is attached to. */
   numa_node?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a block device. */
+/** The fields to update on a block device. */
 export interface UpdateBlockDevice {
-  /** A new name. */
+  /** The new name of the block device. */
   name?: string | undefined;
   /** The disk's model. */
   model?: string | undefined;
   /** The disk's serial number. */
   serial?: string | undefined;
-  /** A lasting path under `/dev`. */
+  /** A persistent device path, such as one under `/dev/disk/by-id`. */
   id_path?: string | undefined;
-  /** The size, in bytes. */
+  /** The size of the block device, in bytes. */
   size?: number | undefined;
-  /** The size of a block, in bytes. */
+  /** The block size, in bytes. */
   block_size?: number | undefined;
-  /** The number of the NUMA node. */
+  /** The index of the NUMA node that the block device is attached to. */
   numa_node?: number | undefined;
-  /** The UUID, if it is virtual. */
+  /** The UUID of the block device. Only virtual devices have one. */
   uuid?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /**
- * The block devices of a node. One is named by its number or its name. They can be changed while the machine is
- * Ready or Allocated.
+ * Manages the block devices of a node. Identify a device by ID or name. The machine must be Ready or Allocated to
+ * change its devices.
  */
 export class BlockDevices extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All block devices of the node.
+   * Lists all block devices of the node.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -128,7 +131,7 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * One block device.
+   * Gets a block device.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -137,7 +140,7 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Adds a disk that commissioning did not find; sizes are in bytes. Needs an administrator.
+   * Adds a disk that commissioning did not detect. Sizes are in bytes. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -154,7 +157,7 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Changes a block device. Needs an administrator.
+   * Updates a block device. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -167,7 +170,7 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Deletes a block device. Answers whether there was one. Needs an administrator.
+   * Deletes a block device. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -176,7 +179,8 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Adds a tag, by which allocations can ask for the device. Needs an administrator.
+   * Adds a tag to a block device. Storage constraints can match the tag during allocation. Requires an
+   * administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -185,7 +189,7 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Removes a tag. Needs an administrator.
+   * Removes a tag from a block device. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -194,9 +198,9 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Puts a filesystem on the whole device. Needs the owner or an administrator.
+   * Formats the whole block device with a filesystem. Requires the owner or an administrator.
    *
-   * @throws `BAD_REQUEST` if it has partitions or is a part of something.
+   * @throws `BAD_REQUEST` if the device has partitions or belongs to another device, such as a RAID.
    */
   async format(
     device: number | string | Pick<BlockDevice, 'id'>,
@@ -208,7 +212,8 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Removes the filesystem. A device without one is as asked already. Needs the owner or an administrator.
+   * Removes the filesystem from a block device. Has no effect if the device is not formatted. Requires the owner or
+   * an administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -217,9 +222,9 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Mounts the filesystem at a path, perhaps with options of `mount`. Needs the owner or an administrator.
+   * Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
    *
-   * @throws `BAD_REQUEST` if there is no filesystem, or something else is mounted there.
+   * @throws `BAD_REQUEST` if there is no filesystem or the mount point is already in use.
    */
   async mount(
     device: number | string | Pick<BlockDevice, 'id'>,
@@ -231,7 +236,7 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Unmounts the filesystem. What is not mounted is as asked already. Needs the owner or an administrator.
+   * Unmounts the filesystem. Has no effect if it is not mounted. Requires the owner or an administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
@@ -240,7 +245,7 @@ export class BlockDevices extends Calls {
   }
 
   /**
-   * Lets the machine boot from this disk. Needs an administrator.
+   * Sets this disk as the machine's boot disk. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */

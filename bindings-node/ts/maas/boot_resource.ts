@@ -4,126 +4,129 @@ import { type CallOptions, Calls, type List, type WaitOptions, definite, named }
 import type { UploadOptions } from './upload.js';
 
 /**
- * Where an image came from.
+ * The origin of a boot image.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const BootResourceType = {
-  /** A boot source. */
+  /** Synced from a boot source. */
   Synced: 'Synced',
-  /** A user. */
+  /** Uploaded by a user. */
   Uploaded: 'Uploaded',
 } as const;
 export type BootResourceType = (typeof BootResourceType)[keyof typeof BootResourceType];
 
-/** An image that machines are installed with. */
+/** A boot resource: an OS image that MAAS can deploy. */
 export interface BootResource {
-  /** The number. */
+  /** The ID of the image. */
   id: number;
-  /** Where it came from. */
+  /** Whether the image was synced from a boot source or uploaded. */
   kind: BootResourceType;
-  /** The name: operating system and release (`ubuntu/jammy`), or that of an uploaded image without `custom/`. */
+  /**
+   * The image name as OS and release, such as `ubuntu/jammy`. Uploaded images are listed without the `custom/`
+   * prefix.
+   */
   name: string;
-  /** The architecture with the kind of hardware, e.g. `amd64/ga-22.04`. */
+  /** The architecture and subarchitecture, such as `amd64/ga-22.04`. */
   architecture: string;
-  /** The title. */
+  /** The display title of the image. */
   title: string;
-  /** The kinds of hardware that it supports, separated by commas. */
+  /** The subarchitectures that the image supports, separated by commas. */
   subarches: string;
-  /** The platform. */
+  /** The hardware platform that the image is built for. */
   platform: string | null;
-  /** The platforms that it supports, separated by commas. */
+  /** The hardware platforms that the image supports, separated by commas. */
   supported_platforms: string | null;
-  /** The image whose kernel an uploaded one uses. */
+  /** For an uploaded image, the base image that provides its kernel. */
   base_image: string | null;
-  /** When it was last used. */
+  /** When the image was last deployed. */
   last_deployed: string | null;
-  /** Its versions; not in lists. */
+  /** The versions of the image. Not included in list results. */
   sets: Record<string, BootResourceSet>;
-  /** Its path on the server. */
+  /** The API path of the image. */
   resource_uri: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: BootResourceType;
 }
 
-/** A file of an image. */
+/** A file that is part of a boot image. */
 export interface BootResourceFile {
-  /** The name. */
+  /** The file name. */
   filename: string;
-  /** What it is, e.g. `squashfs`, `boot-kernel`, `root-tgz`. */
+  /** The file type, such as `squashfs`, `boot-kernel` or `root-tgz`. */
   filetype: string;
-  /** The SHA-256 of its content, in hexadecimal digits. */
+  /** The SHA-256 checksum of the file, in hexadecimal. */
   sha256: string;
-  /** The name under which the server keeps it. */
+  /** The name under which MAAS stores the file on disk. */
   filename_on_disk: string | null;
-  /** The size, in bytes. */
+  /** The size of the file, in bytes. */
   size: number;
-  /** Whether all of it is there. */
+  /** Whether MAAS has received the whole file. */
   complete: boolean;
-  /** How much of it is there, in percent; `null` if all of it is. */
+  /** The transfer progress, in percent. `null` once the file is complete. */
   progress: number | null;
-  /** Where its next part goes; `null` if all of it is there. */
+  /** The URI to upload the next chunk to. `null` once the file is complete. */
   upload_uri: string | null;
 }
 
-/** Which images to list. */
+/** A filter for listing images. */
 export interface BootResourceFilter {
-  /** `synced` or `uploaded`. */
+  /** Only images of this type: `synced` or `uploaded`. */
   kind?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A version of an image. */
+/** One version of a boot image, with its files. */
 export interface BootResourceSet {
-  /** The version: the day on which it came. */
+  /** The version of the image, which is a date. */
   version: string;
-  /** The label, e.g. `stable`. */
+  /** The label of this image version, such as `stable`. */
   label: string;
   /** The size of all files, in bytes. */
   size: number;
-  /** Whether all of it is there. */
+  /** Whether MAAS has received all files of this image version. */
   complete: boolean;
-  /** How much of it is there, in percent; `null` if all of it is. */
+  /** The transfer progress, in percent. `null` once all files are complete. */
   progress: number | null;
-  /** The files, by name. */
+  /** The files of this image version, keyed by name. */
   files: Record<string, BootResourceFile>;
 }
 
-/** Beside its name and architecture, what a new image has. */
+/** Optional settings for a new image. */
 export interface CreateBootResource {
-  /** The title. */
+  /** The display title of the image. */
   title?: string | undefined;
-  /** `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or `ddraw`. */
-  filetype?: string | undefined;
-  /** The image whose kernel it uses, e.g. `ubuntu/jammy`. */
-  base_image?: string | undefined;
-  /** The SHA-256 of the content, in hexadecimal digits. */
-  sha256?: string | undefined;
-  /** The size of the content, in bytes. */
-  size?: number | undefined;
   /**
-   * The content itself, if it has at most 10 MiB. Else it is sent in parts, as `upload` does. Only versions up to
-   * 3.7 know it.
+   * The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz`
+   * or `ddraw`.
    */
+  filetype?: string | undefined;
+  /** The base image that provides the kernel, such as `ubuntu/jammy`. */
+  base_image?: string | undefined;
+  /** The SHA-256 checksum of the image, in hexadecimal. */
+  sha256?: string | undefined;
+  /** The size of the image, in bytes. */
+  size?: number | undefined;
+  /** The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to version 3.7. */
   content?: string | Uint8Array | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Images that machines are installed with. */
+/** Manages boot resources, the OS images that MAAS deploys. */
 export class BootResources extends Calls {
   /**
-   * The images that the filter lets through.
+   * Lists the images that match the filter.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: BootResourceFilter & CallOptions, call?: CallOptions): Promise<List<BootResource>> {
     return this._list('BootResources.list', {}, definite(filter), call);
   }
 
   /**
-   * One image with its files.
+   * Gets a boot image, including its files.
    *
    * @throws `NOT_FOUND` if there is no such boot resource.
    */
@@ -132,9 +135,9 @@ export class BootResources extends Calls {
   }
 
   /**
-   * Adds an image of the user's own, e.g. `custom/golden`. Needs an administrator.
+   * Creates a custom image, such as `custom/golden`. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` names the refused fields.
+   * @throws `BAD_REQUEST` if a field is invalid. The error names the field.
    */
   create(given: ({ name: string; architecture: string } & CreateBootResource & CallOptions)): Promise<BootResource>;
   create(name: string, architecture: string, options?: CreateBootResource & CallOptions, call?: CallOptions): Promise<BootResource>;
@@ -148,10 +151,10 @@ export class BootResources extends Calls {
   }
 
   /**
-   * Appends a part of at most 10 MiB to a file of an image. Parts carry no place: each is sent once, in order. Needs
-   * an administrator.
+   * Appends a chunk of at most 10 MiB to an image file. Chunks have no offset, so send each chunk exactly once and
+   * in order. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if the file is complete, or its hash is another one.
+   * @throws `BAD_REQUEST` if the file is already complete or its checksum does not match.
    */
   async uploadPart(
     boot_resource: number | Pick<BootResource, 'id'>,
@@ -163,7 +166,7 @@ export class BootResources extends Calls {
   }
 
   /**
-   * Deletes an image. Answers whether there was one. Needs an administrator.
+   * Deletes an image. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot resource.
    */
@@ -172,37 +175,39 @@ export class BootResources extends Calls {
   }
 
   /**
-   * Begins to get images from the boot sources. Needs an administrator.
+   * Starts importing images from the boot sources. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async startImport(call?: CallOptions): Promise<void> {
     await this._value('BootResources.start_import', {}, {}, call);
   }
 
   /**
-   * Stops the import of images. Needs an administrator.
+   * Stops the image import that is in progress. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async stopImport(call?: CallOptions): Promise<void> {
     await this._value('BootResources.stop_import', {}, {}, call);
   }
 
   /**
-   * Whether images are being imported.
+   * Checks whether an image import is in progress.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async isImporting(call?: CallOptions): Promise<boolean> {
     return this._value('BootResources.is_importing', {}, {}, call);
   }
 
   /**
-   * Uploads an image from a file, e.g. `custom/golden` for `amd64/generic`. An upload that was broken off is gone on
-   * with; an image that is there already with this content is answered as it is. Needs an administrator.
+   * Uploads a custom image from a file. Requires admin permissions.
    *
-   * @throws `INVALID_INPUT` if the file cannot be read, `BAD_REQUEST` if the server refuses name, architecture or
+   * For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
+   * resumed. If MAAS already has the image with the same content, that image is returned unchanged.
+   *
+   * @throws `INVALID_INPUT` if the file cannot be read. `BAD_REQUEST` if MAAS rejects the name, architecture or file
    * type.
    */
   upload(given: ({ name: string; architecture: string; path: string } & UploadOptions & CallOptions)): Promise<BootResource>;
@@ -218,9 +223,9 @@ export class BootResources extends Calls {
   }
 
   /**
-   * Waits until the import of images has ended.
+   * Waits until the image import has finished.
    *
-   * @throws `TIMEOUT`, `CANCELLED`.
+   * @throws `TIMEOUT` if the wait times out. `CANCELLED` if it is cancelled.
    */
   async waitImported(wait?: WaitOptions): Promise<void> {
     await this._wait('BootResources.wait_imported', {}, {}, wait);

@@ -2,118 +2,118 @@
 
 import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 
-/** An address from which MAAS gets images. */
+/** A boot source: a mirror that MAAS imports OS images from. */
 export interface BootSource {
-  /** The number. */
+  /** The ID of the boot source. */
   id: number;
-  /** The name; empty before MAAS 3.8. */
+  /** The name of the boot source. Empty before MAAS 3.8. */
   name: string;
-  /** The address. */
+  /** The URL of the image mirror. */
   url: string;
-  /** Which source is asked first; none before MAAS 3.8. */
+  /** The priority that decides which boot source MAAS tries first. Not set before MAAS 3.8. */
   priority: number | null;
-  /** Whether images are got from it; nothing is said before MAAS 3.8. */
+  /** Whether MAAS imports images from this source. Not set before MAAS 3.8. */
   enabled: boolean | null;
-  /** The file on the region controller with the key that signs the images. */
+  /** The path, on the region controller, of the GPG keyring that verifies the images. */
   keyring_filename: string;
-  /** That key itself, in base64. */
+  /** The GPG keyring that verifies the images, base64-encoded. */
   keyring_data: string;
-  /** Whether images are taken unsigned; nothing is said before MAAS 3.8. */
+  /** Whether MAAS skips verifying image signatures. Not set before MAAS 3.8. */
   skip_keyring_verification: boolean | null;
-  /** When it was added. */
+  /** When the boot source was created. */
   created: string | null;
-  /** When it last changed. */
+  /** When the boot source was last modified. */
   updated: string | null;
-  /** Its path on the server. */
+  /** The API path of the boot source. */
   resource_uri: string;
 }
 
-/** Images that MAAS gets from a source. */
+/** A selection of images that MAAS imports from a boot source. */
 export interface BootSourceSelection {
-  /** The number. */
+  /** The ID of the selection. */
   id: number;
-  /** The source's number. */
+  /** The ID of the boot source. */
   boot_source_id: number;
-  /** The operating system, e.g. `ubuntu`. */
+  /** The operating system, such as `ubuntu`. */
   os: string;
-  /** The release, e.g. `jammy`. */
+  /** The OS release, such as `jammy`. */
   release: string;
-  /** The architectures, e.g. `amd64`; `*` for all. */
+  /** The architectures to import, such as `amd64`. `*` means all. */
   arches: string[];
-  /** The kinds of hardware, e.g. `ga-22.04`; `*` for all. */
+  /** The subarchitectures to import, such as `ga-22.04`. `*` means all. */
   subarches: string[];
-  /** The labels, e.g. `stable`; `*` for all. */
+  /** The image labels to import, such as `stable`. `*` means all. */
   labels: string[];
-  /** Its path on the server. */
+  /** The API path of the selection. */
   resource_uri: string;
 }
 
-/** Beside its address, what a new source has: the key that signs the images, as a file or itself. */
+/** Settings for a new boot source. Provide the GPG keyring either as a file path or as data. */
 export interface CreateBootSource {
-  /** The file on the region controller. */
+  /** The path, on the region controller, of the GPG keyring that verifies the images. */
   keyring_filename?: string | undefined;
-  /** The key itself. */
+  /** The contents of the GPG keyring that verifies the images. */
   keyring_data?: string | Uint8Array | undefined;
-  /** The name. Needs version 3.8 or newer. */
+  /** The name of the boot source. Requires version 3.8 or later. */
   name?: string | undefined;
-  /** Which source is asked first. Needs version 3.8 or newer. */
+  /** The priority that decides which boot source MAAS tries first. Requires version 3.8 or later. */
   priority?: number | undefined;
-  /** Whether images are got from it. Needs version 3.8 or newer. */
+  /** Whether MAAS imports images from this source. Requires version 3.8 or later. */
   enabled?: boolean | undefined;
-  /** Whether images are taken unsigned. Needs version 3.8 or newer. */
+  /** Whether to skip verifying image signatures. Requires version 3.8 or later. */
   skip_keyring_verification?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which images to get. */
+/** The images to import from a boot source. */
 export interface SelectionOptions {
-  /** The operating system, e.g. `ubuntu`. */
+  /** The operating system, such as `ubuntu`. */
   os?: string | undefined;
-  /** The release, e.g. `jammy`. */
+  /** The OS release, such as `jammy`. */
   release?: string | undefined;
-  /** The architectures. Default: all. */
+  /** The architectures to import. Default: all. */
   arches?: Many<string> | undefined;
-  /** The kinds of hardware. Default: all. */
+  /** The subarchitectures to import. Default: all. */
   subarches?: Many<string> | undefined;
-  /** The labels. Default: all. */
+  /** The image labels to import. Default: all. */
   labels?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a source. */
+/** The fields to update on a boot source. */
 export interface UpdateBootSource {
-  /** The address. */
+  /** The URL of the image mirror. */
   url?: string | undefined;
-  /** The file on the region controller with the key that signs the images. */
+  /** The path, on the region controller, of the GPG keyring that verifies the images. */
   keyring_filename?: string | undefined;
-  /** That key itself. */
+  /** The contents of the GPG keyring that verifies the images. */
   keyring_data?: string | Uint8Array | undefined;
-  /** The name. Needs version 3.8 or newer. */
+  /** The name of the boot source. Requires version 3.8 or later. */
   name?: string | undefined;
-  /** Which source is asked first. Needs version 3.8 or newer. */
+  /** The priority that decides which boot source MAAS tries first. Requires version 3.8 or later. */
   priority?: number | undefined;
-  /** Whether images are got from it. Needs version 3.8 or newer. */
+  /** Whether MAAS imports images from this source. Requires version 3.8 or later. */
   enabled?: boolean | undefined;
-  /** Whether images are taken unsigned. Needs version 3.8 or newer. */
+  /** Whether to skip verifying image signatures. Requires version 3.8 or later. */
   skip_keyring_verification?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which images MAAS gets from a source. */
+/** Manages which images MAAS imports from a boot source. */
 export class BootSourceSelections extends Calls {
   /** The boot source. */
   declare readonly boot_source: number;
 
-  /** The same as `boot_source`. */
+  /** Alias of `boot_source`. */
   get bootSource(): number {
     return this.boot_source;
   }
 
   /**
-   * All selections of the source. Needs an administrator.
+   * Lists the image selections of the boot source. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source selection.
    */
@@ -122,7 +122,7 @@ export class BootSourceSelections extends Calls {
   }
 
   /**
-   * One selection. Needs an administrator.
+   * Gets a selection. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source selection.
    */
@@ -131,16 +131,16 @@ export class BootSourceSelections extends Calls {
   }
 
   /**
-   * Selects images; `boot_resources().start_import()` gets them. Needs an administrator.
+   * Selects images to import. Call `boot_resources().start_import()` to download them. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if the source does not have them.
+   * @throws `BAD_REQUEST` if the boot source does not offer these images.
    */
   async create(options?: SelectionOptions & CallOptions, call?: CallOptions): Promise<BootSourceSelection> {
     return this._value('BootSourceSelections.create', {}, options, call);
   }
 
   /**
-   * Changes a selection. Needs an administrator.
+   * Updates a selection. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source selection.
    */
@@ -153,7 +153,8 @@ export class BootSourceSelections extends Calls {
   }
 
   /**
-   * Deletes a selection; its images go with the next import. Answers whether there was one. Needs an administrator.
+   * Deletes a selection. The next import removes its images. Returns whether the selection existed. Requires an
+   * administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source selection.
    */
@@ -162,19 +163,19 @@ export class BootSourceSelections extends Calls {
   }
 }
 
-/** Where MAAS gets images. */
+/** Manages boot sources, the mirrors that MAAS imports images from. */
 export class BootSources extends Calls {
   /**
-   * All sources. Needs an administrator.
+   * Lists all boot sources. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<BootSource>> {
     return this._list('BootSources.list', {}, {}, call);
   }
 
   /**
-   * One source. Needs an administrator.
+   * Gets a boot source. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source.
    */
@@ -183,9 +184,9 @@ export class BootSources extends Calls {
   }
 
   /**
-   * Adds a source. Needs an administrator.
+   * Adds a source. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   create(
     url: string | ({ url: string } & CreateBootSource & CallOptions),
@@ -202,17 +203,17 @@ export class BootSources extends Calls {
   }
 
   /**
-   * Changes a source. Needs an administrator.
+   * Updates a boot source. Requires admin permissions.
    *
-   * @throws `NOT_FOUND` if there is no such source, `SERVER_ERROR` for a file in the place of a key that MAAS has
-   * itself: add the source anew.
+   * @throws `NOT_FOUND` if the boot source does not exist. `SERVER_ERROR` if you set a keyring file on a source that
+   * has stored keyring data; recreate the source instead.
    */
   async update(boot_source: number | Pick<BootSource, 'id'>, options?: UpdateBootSource & CallOptions, call?: CallOptions): Promise<BootSource> {
     return this._value('BootSources.update', { boot_source }, options, call);
   }
 
   /**
-   * Deletes a source. Answers whether there was one. Needs an administrator.
+   * Deletes a boot source. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source.
    */

@@ -4,44 +4,44 @@ import { type CallOptions, Calls, type List } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { Partition } from './partition.js';
 
-/** The fast device of a bcache. */
+/** A cache set: the fast device that one or more bcaches use as their cache. */
 export interface CacheSet {
-  /** The number. */
+  /** The ID of the cache set. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The name. */
+  /** The name of the cache set. */
   name: string;
-  /** The device. */
+  /** The block device or partition that holds the cache. */
   cache_device: BlockDevice | Partition | null;
-  /** Whether more fields exist than are shown. */
+  /** Whether MAAS returned only some of this object's fields. */
   incomplete: boolean | null;
-  /** Its path on the server. */
+  /** The API path of the cache set. */
   resource_uri: string | null;
 }
 
-/** The fast device: a whole one or a partition. */
+/** The device for a cache set. Set either a block device or a partition. */
 export interface CacheSetOptions {
-  /** The number of a whole device. */
+  /** The ID of the block device to use as the cache. */
   cache_device?: number | Pick<BlockDevice, 'id'> | undefined;
-  /** The number of a partition. */
+  /** The ID of the partition to use as the cache. */
   cache_partition?: number | Pick<Partition, 'id'> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The fast devices of a node's bcaches. They can be changed while the machine is Ready or Allocated. */
+/** Manages the bcache cache sets of a node. The machine must be Ready or Allocated to change them. */
 export class CacheSets extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All cache sets of the node.
+   * Lists all cache sets of the node.
    *
    * @throws `NOT_FOUND` if there is no such cache set.
    */
@@ -50,7 +50,7 @@ export class CacheSets extends Calls {
   }
 
   /**
-   * One cache set.
+   * Gets a cache set.
    *
    * @throws `NOT_FOUND` if there is no such cache set.
    */
@@ -59,16 +59,16 @@ export class CacheSets extends Calls {
   }
 
   /**
-   * Makes a cache set of a fast device. Needs an administrator.
+   * Creates a cache set on a block device or partition. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if there is none, or it is in use.
+   * @throws `BAD_REQUEST` if the device is missing or already in use.
    */
   async create(options?: CacheSetOptions & CallOptions, call?: CallOptions): Promise<CacheSet> {
     return this._value('CacheSets.create', {}, options, call);
   }
 
   /**
-   * Takes another device. Needs an administrator.
+   * Changes the device that a cache set uses. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such cache set.
    */
@@ -77,7 +77,7 @@ export class CacheSets extends Calls {
   }
 
   /**
-   * Deletes a cache set. Answers whether there was one. Needs an administrator.
+   * Deletes a cache set. Returns whether it existed. Requires an administrator.
    *
    * @throws `BAD_REQUEST` if a bcache uses it.
    */

@@ -52,294 +52,310 @@ import { VmfsDatastores } from './vmfs_datastore.js';
 import { VolumeGroups } from './volume_group.js';
 import { Zones } from './zone.js';
 
-/** All calls of the client. */
+/** The client's API calls. */
 export abstract class ClientCalls extends AnyClient {
-  /** The user's own API keys. */
+  /** Manages the current user's API keys. */
   get apiKeys(): ApiKeys {
     return this._group(ApiKeys);
   }
 
-  /** The bcaches of a node. They can be changed while the machine is Ready or Allocated. */
+  /** Manages the bcache devices of a node. The machine must be Ready or Allocated to change them. */
   bcaches(system_id: string | Pick<Machine, 'system_id'>): Bcaches {
     return new Bcaches(this._connection, { system_id: key(this, 'Bcaches', 'system_id', system_id) });
   }
 
   /**
-   * The block devices of a node. One is named by its number or its name. They can be changed while the machine is
-   * Ready or Allocated.
+   * Manages the block devices of a node. Identify a device by ID or name. The machine must be Ready or Allocated to
+   * change its devices.
    */
   blockDevices(system_id: string | Pick<Machine, 'system_id'>): BlockDevices {
     return new BlockDevices(this._connection, { system_id: key(this, 'BlockDevices', 'system_id', system_id) });
   }
 
-  /** Images that machines are installed with. */
+  /** Manages boot resources, the OS images that MAAS deploys. */
   get bootResources(): BootResources {
     return this._group(BootResources);
   }
 
-  /** Which images MAAS gets from a source. */
+  /** Manages which images MAAS imports from a boot source. */
   bootSourceSelections(boot_source: number | Pick<BootSource, 'id'>): BootSourceSelections {
     return new BootSourceSelections(this._connection, { boot_source: key(this, 'BootSourceSelections', 'boot_source', boot_source) });
   }
 
-  /** Where MAAS gets images. */
+  /** Manages boot sources, the mirrors that MAAS imports images from. */
   get bootSources(): BootSources {
     return this._group(BootSources);
   }
 
-  /** The fast devices of a node's bcaches. They can be changed while the machine is Ready or Allocated. */
+  /** Manages the bcache cache sets of a node. The machine must be Ready or Allocated to change them. */
   cacheSets(system_id: string | Pick<Machine, 'system_id'>): CacheSets {
     return new CacheSets(this._connection, { system_id: key(this, 'CacheSets', 'system_id', system_id) });
   }
 
-  /** Commissioning scripts as before MAAS 2.3; `Scripts` has replaced them. */
+  /** Manages commissioning scripts through the legacy API from before MAAS 2.3. Use `Scripts` instead. */
   get commissioningScripts(): CommissioningScripts {
     return this._group(CommissioningScripts);
   }
 
   /**
-   * Settings of the whole region, such as `default_distro_series`, `ntp_servers`, `http_proxy` or
-   * `enable_disk_erasing_on_release`. [MAAS's documentation](https://maas.io/docs/reference-configuration-options)
-   * has all names.
+   * Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy`
+   * and `enable_disk_erasing_on_release`. [The MAAS
+   * documentation](https://maas.io/docs/reference-configuration-options) lists all settings.
    */
   get configuration(): Configuration {
     return this._group(Configuration);
   }
 
-  /** Devices: nodes that MAAS gives names and addresses, but does not install. */
+  /** Manages devices, which get DNS names and IP addresses from MAAS but are not deployed by it. */
   get devices(): Devices {
     return this._group(Devices);
   }
 
-  /** Pieces of the DHCP server's configuration. */
+  /** Manages DHCP snippets, which are custom fragments of `dhcpd.conf`. */
   get dhcpSnippets(): DhcpSnippets {
     return this._group(DhcpSnippets);
   }
 
-  /** What rack controllers saw on the network. */
+  /** Manages network discovery, which records hosts that rack controllers observe. */
   get discoveries(): Discoveries {
     return this._group(Discoveries);
   }
 
-  /** Records in DNS that are no addresses. */
+  /** Manages DNS records other than address records, such as CNAME, MX, SRV and TXT. */
   get dnsRecords(): DnsRecords {
     return this._group(DnsRecords);
   }
 
-  /** Names in DNS and the addresses they lead to. */
+  /** Manages DNS resources, which map DNS names to IP addresses. */
   get dnsResources(): DnsResources {
     return this._group(DnsResources);
   }
 
-  /** DNS domains. One is named by its number or its name. */
+  /** Manages DNS domains. Identify a domain by ID or name. */
   get domains(): Domains {
     return this._group(Domains);
   }
 
-  /** Events: what happened to machines. */
+  /** Queries the MAAS event log. */
   get events(): Events {
     return this._group(Events);
   }
 
-  /** Fabrics. One is named by its number or its name. */
+  /** Manages fabrics. Identify a fabric by ID or name. */
   get fabrics(): Fabrics {
     return this._group(Fabrics);
   }
 
-  /** The user's own files. */
+  /** Manages the files that the current user has stored in MAAS. */
   get files(): Files {
     return this._group(Files);
   }
 
-  /** Groups of users. */
+  /** Manages user groups and their entitlements. */
   get groups(): Groups {
     return this._group(Groups);
   }
 
   /**
-   * The interfaces of a node. One is named by its number or its name. They can be changed while the machine is New,
-   * Ready, Allocated, Broken or after a failed test: by administrators. Those of a device are its owner's, too.
+   * Manages the network interfaces of a node. Identify an interface by ID or name.
+   *
+   * Admins can change a machine's interfaces while it is New, Ready, Allocated, Broken or Failed testing. The owner
+   * of a device can also change that device's interfaces.
    */
   interfaces(system_id: string | Pick<Machine, 'system_id'>): Interfaces {
     return new Interfaces(this._connection, { system_id: key(this, 'Interfaces', 'system_id', system_id) });
   }
 
-  /** Addresses that users reserve, outside of machines. */
+  /** Manages IP addresses that users reserve for use outside MAAS machines. */
   get ipAddresses(): IpAddresses {
     return this._group(IpAddresses);
   }
 
-  /** Ranges of addresses that are kept for something. */
+  /** Manages reserved and dynamic IP ranges. */
   get ipRanges(): IpRanges {
     return this._group(IpRanges);
   }
 
-  /** Licence keys of operating systems. */
+  /** Manages licence keys for operating systems such as Windows. */
   get licenseKeys(): LicenseKeys {
     return this._group(LicenseKeys);
   }
 
-  /** One machine, by its system id. Nothing is sent until one of its calls is made. */
+  /**
+   * Operates on one machine, identified by system ID or hostname.
+   *
+   * Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
+   * Creating the handle does not send a request.
+   */
   machine(system_id: string | Pick<Machine, 'system_id'>): MachineHandle {
     return new MachineHandle(this._connection, { system_id: key(this, 'MachineHandle', 'system_id', system_id) });
   }
 
-  /** Machines. */
+  /**
+   * Lists, allocates, enlists and deploys machines.
+   *
+   * These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
+   */
   get machines(): Machines {
     return this._group(Machines);
   }
 
-  /** Networks: what subnets were called before MAAS 2.0. They can only be read. */
+  /** Reads subnets through the legacy networks API from before MAAS 2.0. This API is read-only. */
   get networks(): Networks {
     return this._group(Networks);
   }
 
-  /** What is plugged into a node. One is named by its number or its place (`1:0`, `0000:01:00.0`). */
+  /**
+   * Manages the PCI and USB devices of a node. Identify a device by ID or by bus address, such as `1:0` or
+   * `0000:01:00.0`.
+   */
   nodeDevices(system_id: string | Pick<Machine, 'system_id'>): NodeDevices {
     return new NodeDevices(this._connection, { system_id: key(this, 'NodeDevices', 'system_id', system_id) });
   }
 
-  /** The results of scripts, as they were shown before MAAS 2.3; `ScriptResults` has replaced it. */
+  /** Reads script results through the legacy API from before MAAS 2.3. Use `ScriptResults` instead. */
   get nodeResults(): NodeResults {
     return this._group(NodeResults);
   }
 
-  /** Nodes of any kind: machines, devices, controllers. What a kind does not have is empty. */
+  /**
+   * Manages nodes of any type: machines, devices and controllers. Fields that do not apply to a node's type are
+   * empty.
+   */
   get nodes(): Nodes {
     return this._group(Nodes);
   }
 
-  /** Notifications in MAAS's web page. */
+  /** Manages notifications in the MAAS web UI. */
   get notifications(): Notifications {
     return this._group(Notifications);
   }
 
-  /** Identity providers that speak OpenID Connect. */
+  /** Manages OpenID Connect (OIDC) identity providers. */
   get oidcProviders(): OidcProviders {
     return this._group(OidcProviders);
   }
 
-  /** Where machines get their packages. */
+  /** Manages the APT repositories that machines install packages from. */
   get packageRepositories(): PackageRepositories {
     return this._group(PackageRepositories);
   }
 
-  /** The partitions of a block device. They can be changed while the machine is Ready or Allocated. */
+  /** Manages the partitions of a block device. The machine must be Ready or Allocated to change them. */
   partitions(system_id: string | Pick<Machine, 'system_id'>, device: number | string | Pick<BlockDevice, 'id'>): Partitions {
     return new Partitions(this._connection, { system_id: key(this, 'Partitions', 'system_id', system_id), device: key(this, 'Partitions', 'device', device) });
   }
 
-  /** Rack controllers, which serve machines with DHCP, images and power. */
+  /** Manages rack controllers, which provide DHCP, boot images and power control for machines. */
   get rackControllers(): RackControllers {
     return this._group(RackControllers);
   }
 
-  /** The software RAIDs of a node. They can be changed while the machine is Ready or Allocated. */
+  /** Manages the software RAIDs of a node. The machine must be Ready or Allocated to change them. */
   raids(system_id: string | Pick<Machine, 'system_id'>): Raids {
     return new Raids(this._connection, { system_id: key(this, 'Raids', 'system_id', system_id) });
   }
 
-  /** Region controllers, which hold the database and answer the API. */
+  /** Manages region controllers, which serve the MAAS API and maintain its database. */
   get regionControllers(): RegionControllers {
     return this._group(RegionControllers);
   }
 
-  /** Addresses that always go to the same card. */
+  /** Manages reserved IPs (static DHCP leases for a MAC address). */
   get reservedIps(): ReservedIps {
     return this._group(ReservedIps);
   }
 
-  /** Resource pools. */
+  /** Manages resource pools. */
   get resourcePools(): ResourcePools {
     return this._group(ResourcePools);
   }
 
   /**
-   * The results of the scripts of a machine. A result is named by its number, or `current-commissioning`,
+   * Manages the script results of a node. Identify a script set by ID, or as `current-commissioning`,
    * `current-testing` or `current-installation`.
    */
   scriptResults(system_id: string | Pick<Machine, 'system_id'>): ScriptResults {
     return new ScriptResults(this._connection, { system_id: key(this, 'ScriptResults', 'system_id', system_id) });
   }
 
-  /** Scripts that run while machines are commissioned, tested or released. */
+  /** Manages the scripts that run during commissioning, testing and release. */
   get scripts(): Scripts {
     return this._group(Scripts);
   }
 
-  /** Spaces. One is named by its number or its name. */
+  /** Manages network spaces. Identify a space by ID or name. */
   get spaces(): Spaces {
     return this._group(Spaces);
   }
 
-  /** The user's own SSH keys. */
+  /** Manages the current user's SSH keys. */
   get sshKeys(): SshKeys {
     return this._group(SshKeys);
   }
 
-  /** The user's own SSL keys. */
+  /** Manages the current user's SSL keys. */
   get sslKeys(): SslKeys {
     return this._group(SslKeys);
   }
 
-  /** Routes that machines get beside the default one. */
+  /** Manages static routes between subnets. */
   get staticRoutes(): StaticRoutes {
     return this._group(StaticRoutes);
   }
 
-  /** Subnets. One is named by its number, its network (`10.10.0.0/24`), or `name:…`. */
+  /** Manages subnets. Identify a subnet by ID, by CIDR such as `10.10.0.0/24`, or as `name:…`. */
   get subnets(): Subnets {
     return this._group(Subnets);
   }
 
-  /** Tags, by which machines are found and allocated. */
+  /** Manages the tags that are used to filter and allocate machines. */
   get tags(): Tags {
     return this._group(Tags);
   }
 
-  /** Users. */
+  /** Manages MAAS user accounts. */
   get users(): Users {
     return this._group(Users);
   }
 
-  /**
-   * The VLANs of a fabric, which is named by its number or its name. One is named by its tag on the wire or its
-   * name.
-   */
+  /** Manages the VLANs of a fabric. Identify the fabric by ID or name, and a VLAN by VID or name. */
   vlans(fabric: number | string | Pick<Fabric, 'id'>): Vlans {
     return new Vlans(this._connection, { fabric: key(this, 'Vlans', 'fabric', fabric) });
   }
 
-  /** Clusters of LXD hosts. MAAS 4 has none any more. */
+  /** Manages clusters of LXD hosts. Not available in MAAS 4. */
   get vmClusters(): VmClusters {
     return this._group(VmClusters);
   }
 
-  /** VM hosts: machines on which MAAS composes virtual ones. MAAS 4 has none any more. */
+  /** Manages VM hosts, on which MAAS composes virtual machines. Not available in MAAS 4. */
   get vmHosts(): VmHosts {
     return this._group(VmHosts);
   }
 
-  /** The VMFS datastores of a node, which has a VMFS storage layout. */
+  /** Manages the VMFS datastores of a node. The node must use a VMFS storage layout. */
   vmfsDatastores(system_id: string | Pick<Machine, 'system_id'>): VmfsDatastores {
     return new VmfsDatastores(this._connection, { system_id: key(this, 'VmfsDatastores', 'system_id', system_id) });
   }
 
-  /** The LVM volume groups of a node. They can be changed while the machine is Ready or Allocated. */
+  /** Manages the LVM volume groups of a node. The machine must be Ready or Allocated to change them. */
   volumeGroups(system_id: string | Pick<Machine, 'system_id'>): VolumeGroups {
     return new VolumeGroups(this._connection, { system_id: key(this, 'VolumeGroups', 'system_id', system_id) });
   }
 
-  /** Availability zones. */
+  /** Manages availability zones. */
   get zones(): Zones {
     return this._group(Zones);
   }
 
   /**
-   * Makes an API key for a user who has a name and a password: `consumer:token:secret`. `name` is what the key is
-   * called in the user's preferences; one that is called so already is answered again.
+   * Logs in with a username and password, and returns an API key as `consumer:token:secret`.
    *
-   * @throws `UNAUTHORIZED` if they do not fit, `NOT_FOUND` if users log in through an identity provider.
+   * `name` labels the key in the user's preferences. If a key with that name already exists, MAAS returns that key.
+   *
+   * @throws `UNAUTHORIZED` if the username or password is wrong. `NOT_FOUND` if MAAS uses an external identity
+   * provider.
    */
   logIn(given: ({ username: string; password: string | Secret } & { name?: string | undefined } & CallOptions)): Promise<Secret>;
   logIn(
@@ -358,18 +374,18 @@ export abstract class ClientCalls extends AnyClient {
   }
 
   /**
-   * The user to whom the API key belongs.
+   * Gets the user that the API key belongs to.
    *
-   * @throws `UNAUTHORIZED` if the server does not accept the key.
+   * @throws `UNAUTHORIZED` if MAAS rejects the API key.
    */
   async whoami(call?: CallOptions): Promise<User> {
     return this._value('Client.whoami', {}, {}, call);
   }
 
   /**
-   * The server's version. It is asked without credentials, so a wrong key does not matter.
+   * Gets the MAAS version. The request is anonymous, so it works even with an invalid API key.
    *
-   * @throws `NOT_FOUND` or `REDIRECTED` if no MAAS answers at this URL.
+   * @throws `NOT_FOUND` or `REDIRECTED` if the URL does not point to a MAAS API.
    */
   async version(call?: CallOptions): Promise<Version> {
     return this._value('Client.version', {}, {}, call);

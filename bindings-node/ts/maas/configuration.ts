@@ -3,25 +3,25 @@
 import { type CallOptions, Calls } from '../calls.js';
 
 /**
- * Settings of the whole region, such as `default_distro_series`, `ntp_servers`, `http_proxy` or
- * `enable_disk_erasing_on_release`. [MAAS's documentation](https://maas.io/docs/reference-configuration-options)
- * has all names.
+ * Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy`
+ * and `enable_disk_erasing_on_release`. [The MAAS
+ * documentation](https://maas.io/docs/reference-configuration-options) lists all settings.
  */
 export class Configuration extends Calls {
   /**
-   * A setting: text, a number, true or false; `null` if it is not set.
+   * Gets the value of a setting. The value is a string, a number or a boolean, or `null` if it is not set.
    *
-   * @throws `BAD_REQUEST` lists the names if there is none like this.
+   * @throws `BAD_REQUEST` if the setting does not exist. The error lists the valid names.
    */
   async get(name: string, call?: CallOptions): Promise<unknown> {
     return this._value('Configuration.get', { name }, {}, call);
   }
 
   /**
-   * Changes a setting; empty text clears it. Several values, e.g. of `ntp_servers`, can be given as a list. Needs an
-   * administrator.
+   * Changes a setting. An empty string clears it. Pass a list for a setting with several values, such as
+   * `ntp_servers`. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if there is no such setting, or the value does not fit.
+   * @throws `BAD_REQUEST` if the setting does not exist or the value is invalid.
    */
   async set(name: string, value: unknown, call?: CallOptions): Promise<void> {
     await this._value('Configuration.set', { name, value }, {}, call);

@@ -6,44 +6,44 @@ import type { LinkMode } from './interface.js';
 import type { Space } from './space.js';
 import type { Subnet } from './subnet.js';
 
-/** A disk that a machine must have. */
+/** A storage constraint: a disk that a machine must have to match. */
 export interface DiskConstraint {
-  /** A name by which the answer to an allocation tells which disk it is. */
+  /** A label that identifies the matching disk in the allocation response. */
   label?: string | undefined;
-  /** At least this size, in GB (10⁹ bytes). */
+  /** Minimum disk size, in GB (10⁹ bytes). */
   min_size_gb: number;
-  /** All of these tags, e.g. `ssd`. */
+  /** Tags that the disk must have, such as `ssd`. All must match. */
   tags?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An interface that a machine must have. */
+/** An interface constraint: a network interface that a machine must have to match. */
 export interface InterfaceConstraint {
-  /** A name by which the answer to an allocation tells which interface it is. */
+  /** A label that identifies the matching interface in the allocation response. */
   label: string;
-  /** Its name, e.g. `eth0`. */
+  /** The name that the interface must have, such as `eth0`. */
   name?: string | undefined;
-  /** On a subnet of this space, by name. */
+  /** The name of the space that the interface must be connected to. */
   space?: string | Pick<Space, 'name'> | undefined;
-  /** On this fabric, by name. */
+  /** The name of the fabric that the interface must be on. */
   fabric?: string | Pick<Fabric, 'name'> | undefined;
-  /** On a fabric of this class. */
+  /** The class of the fabric that the interface must be on. */
   fabric_class?: string | undefined;
-  /** On this subnet, by number or network. */
+  /** The ID or CIDR of the subnet that the interface must be on. */
   subnet?: string | Pick<Subnet, 'id'> | undefined;
-  /** On the subnet of this network, e.g. `10.10.0.0/24`. */
+  /** The CIDR of the subnet that the interface must be on, such as `10.10.0.0/24`. */
   subnet_cidr?: string | undefined;
-  /** With this address. */
+  /** An IP address that the interface must have. */
   ip?: string | undefined;
-  /** With a VLAN of this tag on the wire. */
+  /** The 802.1Q VLAN ID (VID) that the interface must be on. */
   vid?: number | undefined;
-  /** `unconfigured` for one without an address: MAAS looks for no other mode. */
+  /** Set to `unconfigured` to match an interface with no IP address. MAAS supports no other mode here. */
   mode?: LinkMode | undefined;
-  /** With this tag. */
+  /** A tag that the interface must have. */
   tag?: string | undefined;
-  /** At least so fast a connection, in Mbit/s. */
+  /** Minimum link speed, in Mbit/s. */
   min_link_speed?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

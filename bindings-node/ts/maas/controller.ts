@@ -8,131 +8,131 @@ import type { Service } from './node.js';
 import type { PowerType } from './power_type.js';
 import type { Zone } from './zone.js';
 
-/** A controller: a node on which a part of MAAS runs. */
+/** A rack or region controller: a node that runs MAAS services. */
 export interface Controller {
-  /** The key: six characters that never change. */
+  /** The system ID: a permanent six-character identifier. */
   system_id: string;
-  /** The name without domain. */
+  /** The hostname, without the domain. */
   hostname: string;
-  /** The name with domain. */
+  /** The fully qualified domain name. */
   fqdn: string;
-  /** Free text. */
+  /** A description of the controller. */
   description: string;
-  /** The DNS domain. */
+  /** The DNS domain of the controller. */
   domain: Domain | null;
-  /** The version of MAAS that runs on it. */
+  /** The MAAS version that the controller runs. */
   version: string | null;
-  /** What runs on it; of rack controllers only. */
+  /** The services on the controller and their status. Rack controllers only. */
   service_set: Service[];
-  /** The UUID that the firmware tells. */
+  /** The hardware UUID reported by the firmware. */
   hardware_uuid: string | null;
-  /** What the firmware says about the hardware. */
+  /** Hardware details reported by the firmware, such as vendor, model and serial number. */
   hardware_info: HardwareInfo;
-  /** The type of the latest event. */
+  /** The type of the controller's most recent event. */
   status_action: string | null;
-  /** The availability zone. */
+  /** The availability zone of the controller. */
   zone: Zone | null;
-  /** Tags. */
+  /** The tags of the controller. */
   tag_names: string[];
-  /** The architecture, e.g. `amd64/generic`. */
+  /** The architecture, such as `amd64/generic`. */
   architecture: string | null;
-  /** Processor cores. */
+  /** The number of CPU cores. */
   cpu_count: number;
-  /** The processor's speed, in MHz; 0 if unknown. */
+  /** The CPU speed, in MHz, or 0 if unknown. */
   cpu_speed: number;
-  /** Memory, in MiB. */
+  /** The amount of memory, in MiB. */
   memory: number;
-  /** Swap space, in bytes; `null` for the default. */
+  /** The swap size, in bytes. `null` means the default size. */
   swap_size: number | null;
-  /** The operating system, e.g. `ubuntu`. */
+  /** The operating system, such as `ubuntu`. */
   osystem: string;
-  /** The release, e.g. `jammy`. */
+  /** The OS release, such as `jammy`. */
   distro_series: string;
-  /** How it is switched, e.g. `ipmi` or `manual`; empty if not configured. */
+  /** The power driver, such as `ipmi` or `manual`. Empty if power control is not configured. */
   power_type: string;
-  /** Whether it is on. */
+  /** The power state of the controller. */
   power_state: PowerState;
-  /** Its addresses. */
+  /** The IP addresses of the controller. */
   ip_addresses: string[];
-  /** Network interfaces. */
+  /** The network interfaces of the controller. */
   interface_set: Interface[];
-  /** The latest commissioning. */
+  /** The ID of the most recent commissioning script set. */
   current_commissioning_result_id: number | null;
-  /** The latest installation. */
+  /** The ID of the most recent installation script set. */
   current_installation_result_id: number | null;
-  /** The latest hardware tests. */
+  /** The ID of the most recent hardware test script set. */
   current_testing_result_id: number | null;
-  /** How commissioning ended. */
+  /** The status of the commissioning scripts. */
   commissioning_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `commissioning_status`. */
   commissioning_status_name: string;
-  /** How the hardware tests ended. */
+  /** The overall status of the hardware tests. */
   testing_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `testing_status`. */
   testing_status_name: string;
-  /** How the processor's tests ended. */
+  /** The status of the CPU tests. */
   cpu_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `cpu_test_status`. */
   cpu_test_status_name: string;
-  /** How the memory's tests ended. */
+  /** The status of the memory tests. */
   memory_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `memory_test_status`. */
   memory_test_status_name: string;
-  /** How the network's tests ended. */
+  /** The status of the network tests. */
   network_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `network_test_status`. */
   network_test_status_name: string;
-  /** How the disks' tests ended. */
+  /** The status of the storage tests. */
   storage_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `storage_test_status`. */
   storage_test_status_name: string;
-  /** How the interfaces' tests ended. */
+  /** The status of the network interface tests. */
   interface_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `interface_test_status`. */
   interface_test_status_name: string;
-  /** How all other tests ended. */
+  /** The status of the tests that are in no other category. */
   other_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `other_test_status`. */
   other_test_status_name: string;
-  /** What kind of node it is: 2 is a rack controller, 3 a region controller, 4 both. */
+  /** The node type: 2 for a rack controller, 3 for a region controller, 4 for both. */
   node_type: number;
-  /** The same as the server shows it. */
+  /** The display name of `node_type`. */
   node_type_name: string;
-  /** Its path on the server. */
+  /** The API path of the controller. */
   resource_uri: string;
 }
 
-/** What to change of a controller. */
+/** The fields to update on a controller. */
 export interface UpdateController {
-  /** Free text. */
+  /** A description of the controller. */
   description?: string | null | undefined;
-  /** The DNS domain, by name; of rack controllers only. */
+  /** The name of the DNS domain. Rack controllers only. */
   domain?: string | Pick<Domain, 'name'> | undefined;
-  /** The availability zone, by name. */
+  /** The name of the availability zone. */
   zone?: string | Pick<Zone, 'name'> | undefined;
-  /** How it is switched, e.g. `ipmi`. */
+  /** The power driver, such as `ipmi`. */
   power_type?: string | undefined;
-  /** The parameters of that. */
+  /** The parameters of the power driver, such as the BMC address and credentials. */
   power_parameters?: Record<string, unknown> | undefined;
-  /** Whether to take them unchecked. */
+  /** Whether to skip validation of the power parameters. */
   power_parameters_skip_check?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Rack controllers, which serve machines with DHCP, images and power. */
+/** Manages rack controllers, which provide DHCP, boot images and power control for machines. */
 export class RackControllers extends Calls {
   /**
-   * The rack controllers that the filter lets through.
+   * Lists the rack controllers that match the filter.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Controller>> {
     return this._list('RackControllers.list', {}, definite(filter), call);
   }
 
   /**
-   * One rack controller.
+   * Gets a rack controller.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -141,7 +141,7 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Changes a rack controller. Needs an administrator.
+   * Updates a rack controller. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -150,9 +150,10 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Forgets a rack controller; one that runs comes back. Answers whether there was one. Needs an administrator.
+   * Removes a rack controller from MAAS. A controller that is still running registers again. Returns whether it
+   * existed. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if a VLAN needs it for DHCP and `force` is not set.
+   * @throws `BAD_REQUEST` if the controller serves DHCP for a VLAN and `force` is not set.
    */
   async delete(
     system_id: string | Pick<Controller, 'system_id'>,
@@ -163,7 +164,8 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * What `lshw` and `lldp` reported, in BSON with these two fields.
+   * Gets the `lshw` and LLDP output for the rack controller. The result is a BSON document with the fields `lshw`
+   * and `lldp`.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -172,7 +174,7 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * How a rack controller is switched, passwords included. Needs an administrator.
+   * Gets the power parameters of a rack controller, including passwords. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -181,16 +183,16 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Asks the power controller whether it is on.
+   * Queries the BMC for the rack controller's power state.
    *
-   * @throws `UNAVAILABLE` if the power controller cannot be reached.
+   * @throws `UNAVAILABLE` if the BMC is unreachable.
    */
   async queryPowerState(system_id: string | Pick<Controller, 'system_id'>, call?: CallOptions): Promise<PowerState> {
     return this._value('RackControllers.query_power_state', { system_id }, {}, call);
   }
 
   /**
-   * Switches it on. Needs an administrator.
+   * Powers on a rack controller. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -199,7 +201,7 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Switches it off. Nothing is answered if nothing was switched. Needs an administrator.
+   * Powers off a rack controller. Returns `null` if MAAS took no power action. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -208,7 +210,7 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Begins hardware tests. Needs an administrator.
+   * Starts hardware tests on a rack controller. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -217,9 +219,9 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Lets it pass although tests failed. Needs an administrator.
+   * Overrides failed hardware tests so that the controller can be used. Requires an administrator.
    *
-   * @throws `STATE_CONFLICT` if none did.
+   * @throws `STATE_CONFLICT` if no test has failed.
    */
   async overrideFailedTesting(
     system_id: string | Pick<Controller, 'system_id'>,
@@ -230,7 +232,7 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Stops its tests. Needs an administrator.
+   * Aborts the hardware tests that are running on a rack controller. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -243,16 +245,16 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * The images that it has, as it tells them. Needs an administrator.
+   * Lists the boot images that a rack controller reports. Requires an administrator.
    *
-   * @throws `UNAVAILABLE` if it is not connected.
+   * @throws `UNAVAILABLE` if the rack controller is not connected.
    */
   async listBootImages(system_id: string | Pick<Controller, 'system_id'>, call?: CallOptions): Promise<unknown> {
     return this._value('RackControllers.list_boot_images', { system_id }, {}, call);
   }
 
   /**
-   * Lets it fetch the images of the region. Needs an administrator.
+   * Starts syncing boot images from the region to a rack controller. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -261,64 +263,65 @@ export class RackControllers extends Calls {
   }
 
   /**
-   * Lets all rack controllers fetch the images of the region. Needs an administrator.
+   * Starts syncing boot images from the region to all rack controllers. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async importAllBootImages(call?: CallOptions): Promise<void> {
     await this._value('RackControllers.import_all_boot_images', {}, {}, call);
   }
 
   /**
-   * The ways in which nodes can be switched, with their parameters. Needs an administrator.
+   * Lists the supported power drivers and their parameters. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async powerTypes(call?: CallOptions): Promise<List<PowerType>> {
     return this._list('RackControllers.power_types', {}, {}, call);
   }
 
   /**
-   * How several rack controllers are switched, by system id; passwords included. Needs an administrator.
+   * Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
+   * Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async allPowerParameters(options?: { system_ids?: Many<string | Pick<Controller, 'system_id'>> } & CallOptions, call?: CallOptions): Promise<Secret<Record<string, unknown>>> {
     return this._secret('RackControllers.all_power_parameters', {}, options, call);
   }
 
   /**
-   * Whether a rack controller has this MAC address.
+   * Checks whether a rack controller has this MAC address.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async isRegistered(mac_address: string, call?: CallOptions): Promise<boolean> {
     return this._value('RackControllers.is_registered', { mac_address }, {}, call);
   }
 
   /**
-   * Puts rack controllers into an availability zone. Needs an administrator.
+   * Moves rack controllers to an availability zone. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async setZone(zone: string | Pick<Zone, 'name'>, system_ids: Many<string | Pick<Controller, 'system_id'>>, call?: CallOptions): Promise<void> {
     await this._value('RackControllers.set_zone', { zone, system_ids }, {}, call);
   }
 }
 
-/** Region controllers, which hold the database and answer the API. */
+/** Manages region controllers, which serve the MAAS API and maintain its database. */
 export class RegionControllers extends Calls {
   /**
-   * The region controllers that the filter lets through.
+   * Lists the region controllers that match the filter.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Controller>> {
     return this._list('RegionControllers.list', {}, definite(filter), call);
   }
 
   /**
-   * One region controller.
+   * Gets a region controller.
    *
    * @throws `NOT_FOUND` if there is no such region controller.
    */
@@ -327,7 +330,7 @@ export class RegionControllers extends Calls {
   }
 
   /**
-   * Changes a region controller. Needs an administrator.
+   * Updates a region controller. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such region controller.
    */
@@ -336,7 +339,8 @@ export class RegionControllers extends Calls {
   }
 
   /**
-   * Forgets a region controller; one that runs comes back. Answers whether there was one. Needs an administrator.
+   * Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
+   * existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such region controller.
    */
@@ -349,7 +353,8 @@ export class RegionControllers extends Calls {
   }
 
   /**
-   * What `lshw` and `lldp` reported, in BSON with these two fields.
+   * Gets the `lshw` and LLDP output for the region controller. The result is a BSON document with the fields `lshw`
+   * and `lldp`.
    *
    * @throws `NOT_FOUND` if there is no such region controller.
    */
@@ -358,7 +363,7 @@ export class RegionControllers extends Calls {
   }
 
   /**
-   * How a region controller is switched, passwords included. Needs an administrator.
+   * Gets the power parameters of a region controller, including passwords. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such region controller.
    */
@@ -367,18 +372,18 @@ export class RegionControllers extends Calls {
   }
 
   /**
-   * Whether a region controller has this MAC address.
+   * Checks whether a region controller has this MAC address.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async isRegistered(mac_address: string, call?: CallOptions): Promise<boolean> {
     return this._value('RegionControllers.is_registered', { mac_address }, {}, call);
   }
 
   /**
-   * Puts region controllers into an availability zone. Needs an administrator.
+   * Moves region controllers to an availability zone. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async setZone(zone: string | Pick<Zone, 'name'>, system_ids: Many<string | Pick<Controller, 'system_id'>>, call?: CallOptions): Promise<void> {
     await this._value('RegionControllers.set_zone', { zone, system_ids }, {}, call);

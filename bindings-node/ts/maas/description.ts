@@ -10,309 +10,331 @@ import type { Subnet } from './subnet.js';
 import type { Vlan } from './vlan.js';
 import type { Zone } from './zone.js';
 
-/** What was done to one machine. */
+/** The result of applying a description to one machine. */
 export interface Applied {
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The machine's name. */
+  /** The hostname of the machine. */
   hostname: string;
-  /** What was done, in order; nothing if it was as it should be. */
+  /** The steps that were run, in order. Empty if the machine was up to date. */
   steps: string[];
-  /** The error's code, if it ended with one. */
+  /** The error code, if applying the description failed. */
   code: string | null;
-  /** What went wrong, in words. */
+  /** The error message, if the operation failed for this machine. */
   message: string | null;
 }
 
-/** A slow device behind a fast one. */
+/** The desired state of a bcache: a slow backing device cached by a fast device. */
 export interface BcacheDescription {
-  /** The name, e.g. `bcache0`. */
+  /** The name of the bcache, such as `bcache0`. */
   name: string;
-  /** The slow device, by name. */
+  /** The name of the backing device (the slow device). */
   backing_device: string;
-  /** The fast device, by name; several may share it. */
+  /** The name of the cache device (the fast device). Several bcaches can share it. */
   cache_device: string;
-  /** What it does with what is written. */
+  /** The bcache write policy: `writeback`, `writethrough` or `writearound`. */
   cache_mode?: CacheMode | undefined;
-  /** What is on it. */
+  /** The filesystem on the bcache. */
   filesystem?: FilesystemDescription | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Several cards as one. */
+/** The desired state of a network bond. */
 export interface BondDescription {
-  /** The name, e.g. `bond0`. */
+  /** The name of the bond, such as `bond0`. */
   name: string;
-  /** Its cards, by name. */
+  /** The names of the member interfaces. */
   parents?: Many<string> | undefined;
-  /** How it uses them. */
+  /** The bonding mode. */
   mode?: BondMode | undefined;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | undefined;
-  /** Its addresses. */
+  /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A bridge on another interface. */
+/** The desired state of a network bridge. */
 export interface BridgeDescription {
-  /** The name, e.g. `br0`. */
+  /** The name of the bridge, such as `br0`. */
   name: string;
-  /** The interface below, by name. */
+  /** The name of the parent interface. */
   parent: string;
-  /** What makes it. */
+  /** The bridge type: a standard Linux bridge or Open vSwitch. */
   kind?: BridgeType | undefined;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | undefined;
-  /** Its addresses. */
+  /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Something that is not as it should be. */
+/** One difference between a machine and its description. */
 export interface Difference {
-  /** What it is about: a setting, a device or an interface. */
+  /** The name of the setting, storage device or interface that differs. */
   name: string;
-  /** What it is; `null` if it is not there. */
+  /** The current value, or `null` if the item does not exist. */
   present: string | null;
-  /** What it should be; `null` if it should not be there. */
+  /** The desired value, or `null` if the item should be removed. */
   wanted: string | null;
-  /** What is done about it, in order. */
+  /** The steps that resolve the difference, in order. */
   steps: string[];
   /**
-   * For devices: the disks whose beginning the next deployment clears, described or not. These are all that MAAS
-   * knows.
+   * For a storage difference, the disks that the next deployment wipes the start of. This includes every disk that
+   * MAAS knows, even if the description omits it.
    */
   wiped_disks: string[];
   /**
-   * For devices: the disks that the description finds by their name alone, each with what to write instead. The next
-   * commissioning names disks as the kernel finds them then.
+   * For a storage difference, the disks that are matched only by name, each with a stable identifier to use instead.
+   * Disk names can change at the next commissioning.
    */
   found_by_name: string[];
 }
 
 /**
- * A disk. Without any condition it is the one of this name, which may be another one after the next commissioning;
- * with some, the first that meets them and is not taken. Without `partitions` and `filesystem` it keeps what it
- * has.
+ * The desired state of a disk, and the selectors that identify it.
+ *
+ * With selectors such as `serial` or `min_size`, the first matching disk that no other entry uses is chosen.
+ * Without selectors, the disk is matched by `name`, which can change at the next commissioning. If both
+ * `partitions` and `filesystem` are omitted, the disk keeps its layout.
  */
 export interface DiskDescription {
-  /** The name by which others refer to it. */
+  /** The name that other entries in the description use to refer to this disk. */
   name: string;
   /**
-   * What tells it from the machine's other disks, as `describe` writes it. On a machine that has none of the disks
-   * that are described so, it says nothing.
+   * The stable disk identity that `describe` writes. Ignored on a machine that has none of the disks identified this
+   * way.
    */
   identity?: string | undefined;
-  /** Its model. */
+  /** Matches a disk of this model. */
   model?: string | undefined;
-  /** Its serial number. Only one disk may have it. */
+  /** Matches the disk with this serial number. Exactly one disk must have it. */
   serial?: string | undefined;
-  /** Its lasting path or the name there, such as `/dev/disk/by-id/wwn-0x5000c5003d66`. Only one disk may have it. */
+  /**
+   * Matches the disk with this persistent path, such as `/dev/disk/by-id/wwn-0x5000c5003d66`, or with this file name
+   * in that directory. Exactly one disk must have it.
+   */
   id_path?: string | undefined;
-  /** At least this size, in bytes. */
+  /** Minimum disk size, in bytes. */
   min_size?: number | undefined;
-  /** At most this size, in bytes. */
+  /** Maximum disk size, in bytes. */
   max_size?: number | undefined;
-  /** All of these tags, e.g. `ssd`. */
+  /** Tags that the disk must have, such as `ssd`. All must match. */
   tags?: Many<string> | undefined;
-  /** Whether the machine boots from it. */
+  /** Whether this is the boot disk. */
   boot?: boolean | undefined;
-  /** Its partitions, in order, from the first one. Further ones stay; where they cannot, the description is refused. */
+  /**
+   * The disk's partitions, in order from the first. Additional existing partitions are kept. If they cannot be kept,
+   * the description is rejected.
+   */
   partitions?: Many<PartitionDescription> | undefined;
-  /** What is on the whole disk, if it has no partitions. */
+  /** The filesystem on the whole disk, if it has no partitions. */
   filesystem?: FilesystemDescription | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /**
- * A filesystem and where it is mounted. Of one that is there already, what is not said stays; empty text takes it
- * away.
+ * The desired filesystem and mount point. For an existing filesystem, omitted fields keep their values and an
+ * empty string clears a field.
  */
 export interface FilesystemDescription {
-  /** Its type, e.g. `ext4`, `xfs`, `fat32`, `swap`. */
+  /** The filesystem type, such as `ext4`, `xfs`, `fat32` or `swap`. */
   fstype: string;
-  /** The label. */
+  /** The filesystem label. */
   label?: string | undefined;
-  /** Where it is mounted. */
+  /** The mount point. */
   mount_point?: string | undefined;
-  /** Options of the mount. */
+  /** The mount options, as in `/etc/fstab`. */
   mount_options?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
-  extra?: Record<string, unknown>;
-}
-
-/** A card. Without any condition it is the one of this name; with some, the first that meets them and is not taken. */
-export interface InterfaceDescription {
-  /** The name by which others refer to it. */
-  name: string;
-  /** Its MAC address. */
-  mac_address?: string | undefined;
-  /** At least so fast a connection, in Mbit/s. */
-  min_link_speed?: number | undefined;
-  /** Its VLAN, by its tag on the wire or by its number in MAAS. Default: that of its first subnet. */
-  vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** The largest packet, in bytes. */
-  mtu?: number | undefined;
-  /** All its addresses. An empty list changes nothing; one link with the mode `link_up` leaves it without any. */
-  links?: Many<LinkDescription> | undefined;
-  /** What has no name in this version: values by their place in the request. */
-  extra?: Record<string, unknown>;
-}
-
-/** How an interface gets an address. */
-export interface LinkDescription {
-  /** How the address is got. */
-  mode: LinkMode;
-  /** The subnet, by number, network or name. */
-  subnet?: string | Pick<Subnet, 'id'> | undefined;
-  /** The address, if it is a fixed one. */
-  ip_address?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /**
- * A machine as it should be. What is not mentioned stays: disks, interfaces, tags and fields that are left out are
- * not touched, and an empty list changes nothing. What is to go has to be said, with `remove`, `remove_tags` or
- * `only`.
+ * The desired state of a physical network interface, and the selectors that identify it.
+ *
+ * With selectors such as `mac_address`, the first matching interface that no other entry uses is chosen. Without
+ * selectors, the interface is matched by `name`.
+ */
+export interface InterfaceDescription {
+  /** The name that other entries in the description use to refer to this interface. */
+  name: string;
+  /** Matches the interface with this MAC address. */
+  mac_address?: string | undefined;
+  /** Minimum link speed, in Mbit/s. */
+  min_link_speed?: number | undefined;
+  /** The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet. */
+  vlan?: number | Pick<Vlan, 'id'> | undefined;
+  /** The MTU, in bytes. */
+  mtu?: number | undefined;
+  /**
+   * The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
+   * one link with the mode `link_up`.
+   */
+  links?: Many<LinkDescription> | undefined;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
+/** The desired IP configuration of an interface on one subnet. */
+export interface LinkDescription {
+  /** How the IP address is assigned. */
+  mode: LinkMode;
+  /** The ID, CIDR or name of the subnet. */
+  subnet?: string | Pick<Subnet, 'id'> | undefined;
+  /** The IP address, for a static link. */
+  ip_address?: string | undefined;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
+/**
+ * The desired configuration of a machine: its settings, storage and networking.
+ *
+ * Disks, interfaces, tags and fields that you omit are not changed, and an empty list changes nothing. To remove
+ * something, use `remove`, `remove_tags` or `only`.
  */
 export interface MachineDescription {
-  /** The name without domain. */
+  /** The hostname, without the domain. */
   hostname?: string | undefined;
-  /** The DNS domain, by name. */
+  /** The name of the DNS domain. */
   domain?: string | Pick<Domain, 'name'> | undefined;
-  /** Free text. */
+  /** A description of the machine. */
   description?: string | undefined;
-  /** The availability zone, by name. */
+  /** The name of the availability zone. */
   zone?: string | Pick<Zone, 'name'> | undefined;
-  /** The resource pool, by name. */
+  /** The name of the resource pool. */
   pool?: string | Pick<ResourcePool, 'name'> | undefined;
-  /** Tags that it has, beside others; those that do not exist are created. */
+  /** Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created. */
   tags?: Many<string> | undefined;
-  /** Tags that it does not have. */
+  /** Tags to remove from the machine. */
   remove_tags?: Many<string> | undefined;
-  /** How it is switched, e.g. `ipmi`. */
+  /** The power driver, such as `ipmi`. */
   power_type?: string | undefined;
-  /** The parameters of that. */
+  /** The parameters of the power driver, such as the BMC address and credentials. */
   power_parameters?: Record<string, unknown> | undefined;
-  /** The oldest kernel that it may run. */
+  /** The minimum kernel version that the machine may run. */
   min_hwe_kernel?: string | undefined;
-  /** Kernel options, which MAAS keeps in a tag of their own. */
+  /** Kernel command-line options. They are stored in a dedicated MAAS tag. */
   kernel_opts?: string | undefined;
-  /** The kernel options of its other tags, by tag, for a region that does not have these yet. */
+  /**
+   * Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not exist in the region
+   * yet.
+   */
   tag_kernel_opts?: Record<string, string> | undefined;
-  /** Disks. */
+  /** The physical disks and their layout. */
   disks?: Many<DiskDescription> | undefined;
-  /** Software RAIDs. */
+  /** The software RAIDs to configure. */
   raids?: Many<RaidDescription> | undefined;
-  /** LVM volume groups. */
+  /** The LVM volume groups to configure. */
   volume_groups?: Many<VolumeGroupDescription> | undefined;
-  /** Slow devices behind fast ones. */
+  /** The bcache devices to configure. */
   bcaches?: Many<BcacheDescription> | undefined;
-  /** Cards. */
+  /** The physical network interfaces. */
   interfaces?: Many<InterfaceDescription> | undefined;
-  /** Bonds. */
+  /** The network bonds to configure. */
   bonds?: Many<BondDescription> | undefined;
-  /** Tagged VLANs. */
+  /** The tagged VLAN interfaces to configure. */
   vlans?: Many<VlanDescription> | undefined;
-  /** Bridges. */
+  /** The network bridges to configure. */
   bridges?: Many<BridgeDescription> | undefined;
   /**
-   * What goes unless it is described: names of RAIDs, volume groups, volumes, bcaches, bonds, VLANs and bridges. The
-   * name of a disk stands for everything on it. What is gone already is no error.
+   * The names of RAIDs, volume groups, logical volumes, bcaches, bonds, VLANs and bridges to remove, unless the
+   * description also defines them. A disk name removes everything on that disk. Names that no longer exist are
+   * ignored.
    */
   remove?: Many<string> | undefined;
   /**
-   * Whether the description is complete where it says something: with `tags` all other tags go, with devices
-   * everything else on all disks, with interfaces all other bonds, VLANs and bridges, and all addresses that are not
-   * named.
+   * Whether to remove everything that is not listed, in the sections that the description uses.
+   *
+   * With `tags`, all other tags are removed. With storage, everything else on all disks is removed. With interfaces,
+   * all other bonds, VLANs, bridges and IP addresses are removed.
    */
   only?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A partition. Others refer to the first one of the disk `root` as `root-part1`. */
+/** The desired state of a partition. Refer to the first partition of the disk `root` as `root-part1`. */
 export interface PartitionDescription {
-  /** The size, in bytes; all that is left of the disk if none is given. */
+  /** The partition size, in bytes. Default: the remaining space on the disk. */
   size?: number | undefined;
-  /** Whether it carries the boot flag. */
+  /** Whether the partition has the boot flag. */
   bootable?: boolean | undefined;
-  /** What is on it. If nothing is said, it keeps what it has. */
+  /** The filesystem on the partition. If omitted, the existing filesystem is kept. */
   filesystem?: FilesystemDescription | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What would be done to one machine. */
+/** The changes that applying a description would make to one machine. */
 export interface Planned {
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The machine's name. */
+  /** The hostname of the machine. */
   hostname: string;
-  /** What is not as described; nothing if it is as it should be. */
+  /** The differences from the description. Empty if the machine is up to date. */
   differences: Difference[];
-  /** The error's code, if the description would be refused for this machine. */
+  /** The error code, if the description cannot be applied to this machine. */
   code: string | null;
-  /** Why it would be refused, in words. */
+  /** The error message, if the description cannot be applied to this machine. */
   message: string | null;
 }
 
-/** A software RAID. */
+/** The desired state of a software RAID. */
 export interface RaidDescription {
-  /** The name, e.g. `md0`. */
+  /** The name of the RAID, such as `md0`. */
   name: string;
-  /** How it spreads its data. */
+  /** The RAID level. */
   level: RaidLevel;
-  /** What it is made of: names of disks and partitions. */
+  /** The names of the member disks and partitions. */
   devices?: Many<string> | undefined;
-  /** What stands by. */
+  /** The names of the spare disks and partitions. */
   spare_devices?: Many<string> | undefined;
-  /** What is on it. */
+  /** The filesystem on the RAID. */
   filesystem?: FilesystemDescription | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A tagged VLAN on another interface. Others refer to it as MAAS names it, e.g. `bond0.10`. */
+/** The desired state of a tagged VLAN interface. Refer to it by the name that MAAS assigns, such as `bond0.10`. */
 export interface VlanDescription {
-  /** The interface below, by name. */
+  /** The name of the parent interface. */
   parent: string;
-  /** The VLAN, by its tag on the wire or by its number in MAAS. */
+  /** The VLAN, as a VID or a MAAS VLAN ID. */
   vlan: number | Pick<Vlan, 'id'>;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | undefined;
-  /** Its addresses. */
+  /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A logical volume. Others refer to the volume `root` of the group `vg0` as `vg0-root`. */
+/** The desired state of an LVM logical volume. Refer to the volume `root` in the group `vg0` as `vg0-root`. */
 export interface VolumeDescription {
-  /** The name. */
+  /** The name of the logical volume. */
   name: string;
-  /** The size, in bytes; all that is left of the group if none is given. */
+  /** The volume size, in bytes. Default: the remaining space in the volume group. */
   size?: number | undefined;
-  /** What is on it. */
+  /** The filesystem on the logical volume. */
   filesystem?: FilesystemDescription | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An LVM volume group. */
+/** The desired state of an LVM volume group. */
 export interface VolumeGroupDescription {
-  /** The name. */
+  /** The name of the volume group. */
   name: string;
-  /** What it is made of: names of disks, partitions and RAIDs. */
+  /** The names of the disks, partitions and RAIDs to use as physical volumes. */
   devices?: Many<string> | undefined;
-  /** Its volumes. */
+  /** The logical volumes in the group. */
   volumes?: Many<VolumeDescription> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -5,93 +5,93 @@ import type { IpRange } from './ip_range.js';
 import type { Machine } from './machine.js';
 import type { Subnet } from './subnet.js';
 
-/** Beside name and text, what a new snippet has. */
+/** Optional settings for a new DHCP snippet. */
 export interface CreateDhcpSnippet {
-  /** Free text. */
+  /** A description of the DHCP snippet. */
   description?: string | undefined;
-  /** Whether it is used. Default true. */
+  /** Whether the DHCP snippet is enabled. Default: true. */
   enabled?: boolean | undefined;
-  /** The machine that it is for, by system id. */
+  /** The system ID of the machine that the snippet applies to. */
   node?: string | Pick<Machine, 'system_id'> | undefined;
-  /** The subnet that it is for. */
+  /** The subnet that the snippet applies to. */
   subnet?: number | string | Pick<Subnet, 'id'> | undefined;
-  /** The range that it is for, by number, beside the range's subnet. */
+  /** The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet. */
   iprange?: number | Pick<IpRange, 'id'> | undefined;
-  /** Whether it holds everywhere. */
+  /** Whether the snippet applies globally instead of to one subnet or node. */
   global_snippet?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A piece of the DHCP server's configuration. */
+/** A DHCP snippet: a custom fragment of the DHCP server's configuration. */
 export interface DhcpSnippet {
-  /** The number. */
+  /** The ID of the DHCP snippet. */
   id: number;
-  /** The name. */
+  /** The name of the DHCP snippet. */
   name: string;
-  /** Free text. */
+  /** A description of the DHCP snippet. */
   description: string;
-  /** The text, as in `dhcpd.conf`. */
+  /** The snippet content, in `dhcpd.conf` syntax. */
   value: string;
-  /** Whether it is used. */
+  /** Whether the DHCP snippet is enabled. */
   enabled: boolean;
-  /** Whether it holds everywhere. */
+  /** Whether the snippet applies globally instead of to one subnet or node. */
   global_snippet: boolean;
-  /** The subnet that it is for. */
+  /** The subnet that the snippet applies to. */
   subnet: Subnet | null;
-  /** The machine that it is for. */
+  /** The machine that the snippet applies to. */
   node: Machine | null;
-  /** The range that it is for. MAAS up to 3.8 does not tell. */
+  /** The IP range that the snippet applies to. MAAS 3.8 and older do not return it. */
   iprange: IpRange | null;
-  /** Its texts, the newest first. */
+  /** The revisions of the DHCP snippet, newest first. */
   history: DhcpSnippetRevision[];
-  /** Its path on the server. */
+  /** The API path of the DHCP snippet. */
   resource_uri: string;
 }
 
-/** An earlier text of a snippet. */
+/** A revision of a DHCP snippet's content. */
 export interface DhcpSnippetRevision {
-  /** The number. */
+  /** The ID of the revision. */
   id: number;
-  /** The text. */
+  /** The snippet content in this revision. */
   value: string;
-  /** When it came. */
+  /** When the revision was created. */
   created: string | null;
 }
 
-/** What to change of a snippet. */
+/** The fields to update on a DHCP snippet. */
 export interface UpdateDhcpSnippet {
-  /** A new name. */
+  /** The new name of the DHCP snippet. */
   name?: string | undefined;
-  /** A new text; the old one stays in its history. */
+  /** The new content. The previous content stays in the revision history. */
   value?: string | undefined;
-  /** Free text. */
+  /** A description of the DHCP snippet. */
   description?: string | null | undefined;
-  /** Whether it is used. */
+  /** Whether the DHCP snippet is enabled. */
   enabled?: boolean | undefined;
-  /** The machine that it is for, by system id. */
+  /** The system ID of the machine that the snippet applies to. */
   node?: string | Pick<Machine, 'system_id'> | null | undefined;
-  /** The subnet that it is for. */
+  /** The subnet that the snippet applies to. */
   subnet?: number | string | Pick<Subnet, 'id'> | null | undefined;
-  /** Whether it holds everywhere. */
+  /** Whether the snippet applies globally instead of to one subnet or node. */
   global_snippet?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Pieces of the DHCP server's configuration. */
+/** Manages DHCP snippets, which are custom fragments of `dhcpd.conf`. */
 export class DhcpSnippets extends Calls {
   /**
-   * All snippets.
+   * Lists all DHCP snippets.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<DhcpSnippet>> {
     return this._list('DhcpSnippets.list', {}, {}, call);
   }
 
   /**
-   * One snippet.
+   * Gets a DHCP snippet.
    *
    * @throws `NOT_FOUND` if there is no such dhcp snippet.
    */
@@ -100,9 +100,9 @@ export class DhcpSnippets extends Calls {
   }
 
   /**
-   * Creates a snippet with this text, as in `dhcpd.conf`. Needs an administrator.
+   * Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if the DHCP server does not understand it.
+   * @throws `BAD_REQUEST` if the DHCP server rejects the snippet.
    */
   create(given: ({ name: string; value: string } & CreateDhcpSnippet & CallOptions)): Promise<DhcpSnippet>;
   create(name: string, value: string, options?: CreateDhcpSnippet & CallOptions, call?: CallOptions): Promise<DhcpSnippet>;
@@ -116,17 +116,18 @@ export class DhcpSnippets extends Calls {
   }
 
   /**
-   * Changes a snippet. Needs an administrator. It is for the node or for the subnet that was given last; without
-   * both it holds everywhere.
+   * Updates a DHCP snippet. Requires admin permissions. The snippet applies to the node or subnet that was set most
+   * recently, or globally if it has neither.
    *
-   * @throws `NOT_FOUND` if there is no such snippet, `BAD_REQUEST` if the DHCP server does not understand it.
+   * @throws `NOT_FOUND` if the snippet does not exist. `BAD_REQUEST` if the DHCP server rejects it.
    */
   async update(dhcp_snippet: number | Pick<DhcpSnippet, 'id'>, options?: UpdateDhcpSnippet & CallOptions, call?: CallOptions): Promise<DhcpSnippet> {
     return this._value('DhcpSnippets.update', { dhcp_snippet }, options, call);
   }
 
   /**
-   * Goes back to an earlier text: to the revision of this number, or so many steps (`-1`). Needs an administrator.
+   * Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
+   * `-1`. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such dhcp snippet.
    */
@@ -139,7 +140,7 @@ export class DhcpSnippets extends Calls {
   }
 
   /**
-   * Deletes a snippet. Answers whether there was one. Needs an administrator.
+   * Deletes a DHCP snippet. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such dhcp snippet.
    */

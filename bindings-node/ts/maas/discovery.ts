@@ -3,101 +3,101 @@
 import { type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Reference } from './reference.js';
 
-/** What to forget. Needs at least one of them. */
+/** The discovery data to clear. Set at least one field. */
 export interface ClearDiscoveries {
-  /** Names that mDNS reported. */
+  /** Whether to clear hostnames learned through mDNS. */
   mdns?: boolean | undefined;
-  /** Neighbours. */
+  /** Whether to clear observed neighbours. */
   neighbours?: boolean | undefined;
-  /** Both. */
+  /** Whether to clear both mDNS hostnames and neighbours. */
   all?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A neighbour: something that a rack controller saw on the network. */
+/** A host (neighbour) that a rack controller observed on the network. */
 export interface Discovery {
-  /** The key, made of address and MAC address. */
+  /** The ID of the discovery, derived from its IP and MAC addresses. */
   discovery_id: string;
-  /** The address. */
+  /** The observed IP address. */
   ip: string;
-  /** The MAC address. */
+  /** The observed MAC address. */
   mac_address: string;
-  /** Who made the card, as its MAC address tells. */
+  /** The NIC vendor, derived from the MAC address. */
   mac_organization: string | null;
-  /** The name, if it reported one. */
+  /** The hostname, if the host announced one. */
   hostname: string | null;
   /** The fabric's name. */
   fabric_name: string;
-  /** The VLAN's tag on the wire. */
+  /** The 802.1Q VLAN ID (VID). */
   vid: number | null;
-  /** When it was last seen. */
+  /** When the host was last observed. */
   last_seen: string | null;
-  /** Who saw it. */
+  /** The rack controller interface that observed the host. */
   observer: Observer;
-  /** Its path on the server. */
+  /** The API path of the discovery. */
   resource_uri: string;
 }
 
-/** The interface of a rack controller that saw something. */
+/** The rack controller interface that observed a host. */
 export interface Observer {
-  /** The rack controller's system id. */
+  /** The system ID of the rack controller. */
   system_id: string;
-  /** The rack controller's name. */
+  /** The hostname of the rack controller. */
   hostname: string;
-  /** The interface's number. */
+  /** The ID of the interface. */
   interface_id: number;
   /** The interface's name. */
   interface_name: string;
 }
 
-/** How to search the network. */
+/** Options for a network scan. */
 export interface ScanOptions {
-  /** The networks, e.g. `10.10.0.0/24`. Default: all where active discovery is on. */
+  /** The CIDRs to scan, such as `10.10.0.0/24`. Default: all subnets with active discovery enabled. */
   cidr?: Many<string> | undefined;
-  /** Whether to search without any network given, which means all of them. */
+  /** Whether to scan all networks when no CIDR is given. */
   force?: boolean | undefined;
-  /** Whether to use `ping` although `nmap` is there. */
+  /** Whether to use `ping` even if `nmap` is installed. */
   always_use_ping?: boolean | undefined;
-  /** Whether to go slowly, for weak switches. */
+  /** Whether to scan slowly, to reduce the load on network switches. */
   slow?: boolean | undefined;
-  /** How many searches run at once. */
+  /** The number of concurrent scan threads. */
   threads?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How a search of the network began. */
+/** The result of starting a network scan. */
 export interface ScanResult {
-  /** The outcome in words. */
+  /** A human-readable summary of the result. */
   result: string;
-  /** The rack controllers that were asked. */
+  /** The rack controllers that were asked to scan. */
   scan_attempted_on: Reference[];
-  /** Those that began. */
+  /** The rack controllers that started the scan. */
   scan_started_on: Reference[];
-  /** Those that refused. */
+  /** The rack controllers that failed to start the scan. */
   scan_failed_on: Reference[];
-  /** Those that cannot be reached. */
+  /** The rack controllers that were unreachable. */
   failed_to_connect_to: Reference[];
-  /** Those that did not answer in time. */
+  /** The rack controllers that did not respond in time. */
   rpc_call_timed_out_on: Reference[];
-  /** What went wrong. */
+  /** The error messages from the rack controllers. */
   failures: string[];
 }
 
-/** What rack controllers saw on the network. */
+/** Manages network discovery, which records hosts that rack controllers observe. */
 export class Discoveries extends Calls {
   /**
-   * Everything that was seen.
+   * Lists all discovered hosts.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Discovery>> {
     return this._list('Discoveries.list', {}, {}, call);
   }
 
   /**
-   * One neighbour.
+   * Gets a discovered host.
    *
    * @throws `NOT_FOUND` if there is no such discovery.
    */
@@ -106,52 +106,49 @@ export class Discoveries extends Calls {
   }
 
   /**
-   * Neighbours whose address MAAS does not know.
+   * Lists discovered hosts whose IP address is unknown to MAAS.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async byUnknownIp(call?: CallOptions): Promise<List<Discovery>> {
     return this._list('Discoveries.by_unknown_ip', {}, {}, call);
   }
 
   /**
-   * Neighbours whose MAC address MAAS does not know.
+   * Lists discovered hosts whose MAC address is unknown to MAAS.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async byUnknownMac(call?: CallOptions): Promise<List<Discovery>> {
     return this._list('Discoveries.by_unknown_mac', {}, {}, call);
   }
 
   /**
-   * Neighbours of which MAAS knows neither.
+   * Lists discovered hosts whose IP and MAC addresses are both unknown to MAAS.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async byUnknownIpAndMac(call?: CallOptions): Promise<List<Discovery>> {
     return this._list('Discoveries.by_unknown_ip_and_mac', {}, {}, call);
   }
 
   /**
-   * Forgets what was seen. Needs an administrator.
+   * Clears discovery data. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if nothing is chosen.
+   * @throws `BAD_REQUEST` if no option is set.
    */
   async clear(options?: ClearDiscoveries & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Discoveries.clear', {}, options, call);
   }
 
-  /**
-   * Forgets one neighbour. Answers whether there was one.
-   *
-   * @throws Those of any call.
-   */
+  /** Deletes one discovered host. Returns whether it existed. */
   async delete(mac_address: string, ip: string, call?: CallOptions): Promise<boolean> {
     return this._value('Discoveries.delete', { mac_address, ip }, {}, call);
   }
 
   /**
-   * Lets the rack controllers search the network. It goes on after the answer. Needs an administrator.
+   * Starts a network scan on the rack controllers. Returns while the scan is still running. Requires an
+   * administrator.
    *
    * @throws `BAD_REQUEST` if no network is given and `force` is not set.
    */

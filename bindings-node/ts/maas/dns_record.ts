@@ -3,61 +3,61 @@
 import { type CallOptions, Calls, type List, definite, named } from '../calls.js';
 import type { Domain } from './domain.js';
 
-/** A record in DNS that is no address, such as `CNAME`, `MX`, `SRV` or `TXT`. */
+/** A DNS record other than an address record, such as `CNAME`, `MX`, `SRV` or `TXT`. */
 export interface DnsRecord {
-  /** The number. */
+  /** The ID of the DNS record. */
   id: number;
-  /** The name with its domain. */
+  /** The fully qualified domain name. */
   fqdn: string;
-  /** The type. */
+  /** The record type, such as `CNAME` or `TXT`. */
   rrtype: string;
-  /** The data. */
+  /** The record data. */
   rrdata: string;
-  /** The time to live, in seconds; `null` for the domain's. */
+  /** The TTL, in seconds. `null` means the domain's TTL. */
   ttl: number | null;
-  /** Its path on the server. */
+  /** The API path of the DNS record. */
   resource_uri: string;
 }
 
-/** Which records to list. */
+/** A filter for listing DNS records. */
 export interface DnsRecordFilter {
-  /** The name with its domain. */
+  /** Only records with this fully qualified domain name. */
   fqdn?: string;
-  /** The domain, by name. */
+  /** Only records in the domain with this name. */
   domain?: string | Pick<Domain, 'name'>;
-  /** The name without its domain. */
+  /** Only records with this name, without the domain. */
   name?: string;
-  /** The type. */
+  /** Only records of this type, such as `CNAME`. */
   rrtype?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a record. */
+/** The fields to update on a DNS record. */
 export interface UpdateDnsRecord {
-  /** The type. */
+  /** The record type, such as `CNAME` or `TXT`. */
   rrtype?: string | undefined;
-  /** The data. */
+  /** The record data. */
   rrdata?: string | undefined;
-  /** The time to live, in seconds. */
+  /** The TTL, in seconds. */
   ttl?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Records in DNS that are no addresses. */
+/** Manages DNS records other than address records, such as CNAME, MX, SRV and TXT. */
 export class DnsRecords extends Calls {
   /**
-   * The records that the filter lets through.
+   * Lists the DNS records that match the filter.
    *
-   * @throws `NOT_FOUND` if there is no such domain.
+   * @throws `NOT_FOUND` if the domain does not exist.
    */
   async list(filter?: DnsRecordFilter & CallOptions, call?: CallOptions): Promise<List<DnsRecord>> {
     return this._list('DnsRecords.list', {}, definite(filter), call);
   }
 
   /**
-   * One record.
+   * Gets a DNS record.
    *
    * @throws `NOT_FOUND` if there is no such dns record.
    */
@@ -66,9 +66,9 @@ export class DnsRecords extends Calls {
   }
 
   /**
-   * Creates a record: name with domain, type, data, and perhaps a time to live in seconds. Needs an administrator.
+   * Creates a DNS record. `ttl` is optional and in seconds. Requires admin permissions.
    *
-   * @throws `BAD_REQUEST` if the data does not fit the type, `NOT_FOUND` if there is no such domain.
+   * @throws `BAD_REQUEST` if the data is invalid for the record type. `NOT_FOUND` if the domain does not exist.
    */
   create(given: ({ fqdn: string; rrtype: string; rrdata: string } & { ttl?: number | undefined } & CallOptions)): Promise<DnsRecord>;
   create(
@@ -89,7 +89,7 @@ export class DnsRecords extends Calls {
   }
 
   /**
-   * Changes a record. Needs an administrator.
+   * Updates a DNS record. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such dns record.
    */
@@ -98,7 +98,7 @@ export class DnsRecords extends Calls {
   }
 
   /**
-   * Deletes a record. Answers whether there was one. Needs an administrator.
+   * Deletes a DNS record. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such dns record.
    */

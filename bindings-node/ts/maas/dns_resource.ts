@@ -4,93 +4,93 @@ import { type CallOptions, Calls, type List, type Many, definite, named } from '
 import type { Domain } from './domain.js';
 import type { IpAddress } from './ip_address.js';
 
-/** What a new name has. */
+/** Optional settings for a new DNS resource. */
 export interface CreateDnsResource {
-  /** Its addresses. */
+  /** The IP addresses that the name resolves to. */
   ip_addresses?: Many<string> | undefined;
-  /** The time to live of its addresses, in seconds. */
+  /** The TTL of the address records, in seconds. */
   address_ttl?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A name in DNS. */
+/** A DNS resource: a DNS name with its IP addresses and other records. */
 export interface DnsResource {
-  /** The number; -1 if MAAS made it for a machine. */
+  /** The ID of the DNS resource, or -1 if MAAS generated the name for a machine. */
   id: number;
-  /** The name with its domain. */
+  /** The fully qualified domain name. */
   fqdn: string;
-  /** The time to live of its addresses, in seconds; `null` for the domain's. */
+  /** The TTL of the address records, in seconds. `null` means the domain's TTL. */
   address_ttl: number | null;
-  /** Its addresses. */
+  /** The IP addresses that the name resolves to. */
   ip_addresses: IpAddress[];
-  /** Its other records. */
+  /** The records other than address records. */
   resource_records: ResourceRecord[];
-  /** Its path on the server. */
+  /** The API path of the DNS resource. */
   resource_uri: string;
 }
 
-/** Which names to list. */
+/** A filter for listing DNS resources. */
 export interface DnsResourceFilter {
-  /** The name with its domain. */
+  /** Only the resource with this fully qualified domain name. */
   fqdn?: string;
-  /** The domain, by name. */
+  /** Only resources in the domain with this name. */
   domain?: string | Pick<Domain, 'name'>;
-  /** The name without its domain. */
+  /** Only resources with this name, without the domain. */
   name?: string;
-  /** Those with a record of this type. */
+  /** Only resources that have a record of this type. */
   rrtype?: string;
-  /** Whether to list the names of machines as well. */
+  /** Whether to include the names that MAAS generates for machines. */
   all?: boolean;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A record of a name. */
+/** A DNS record that belongs to a DNS resource. */
 export interface ResourceRecord {
-  /** The type, e.g. `A`, `CNAME` or `TXT`. */
+  /** The record type, such as `A`, `CNAME` or `TXT`. */
   rrtype: string;
-  /** The data. */
+  /** The record data. */
   rrdata: string;
-  /** The time to live, in seconds; `null` for the domain's. */
+  /** The TTL, in seconds. `null` means the domain's TTL. */
   ttl: number | null;
-  /** The system id of the node that the name belongs to. */
+  /** The system ID of the node that the name belongs to. */
   system_id: string | null;
-  /** What kind of node that is; 0 is a machine. */
+  /** The type of the node that the name belongs to. 0 is a machine. */
   node_type: number | null;
-  /** The number of the user who reserved the address. */
+  /** The ID of the user who reserved the IP address. */
   user_id: number | null;
-  /** The number of the name. */
+  /** The ID of the DNS resource. */
   dnsresource_id: number | null;
-  /** The number of the record. */
+  /** The ID of the DNS record. */
   dnsdata_id: number | null;
 }
 
-/** What to change of a name. */
+/** The fields to update on a DNS resource. */
 export interface UpdateDnsResource {
-  /** The name with its domain. */
+  /** The new fully qualified domain name. */
   fqdn?: string | undefined;
-  /** Its addresses. */
+  /** The IP addresses that the name resolves to. */
   ip_addresses?: Many<string> | undefined;
-  /** The time to live of its addresses, in seconds. */
+  /** The TTL of the address records, in seconds. */
   address_ttl?: number | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Names in DNS and the addresses they lead to. */
+/** Manages DNS resources, which map DNS names to IP addresses. */
 export class DnsResources extends Calls {
   /**
-   * The names that the filter lets through.
+   * Lists the DNS resources that match the filter.
    *
-   * @throws `NOT_FOUND` if there is no such domain.
+   * @throws `NOT_FOUND` if the domain does not exist.
    */
   async list(filter?: DnsResourceFilter & CallOptions, call?: CallOptions): Promise<List<DnsResource>> {
     return this._list('DnsResources.list', {}, definite(filter), call);
   }
 
   /**
-   * One name.
+   * Gets a DNS resource.
    *
    * @throws `NOT_FOUND` if there is no such dns resource.
    */
@@ -99,9 +99,10 @@ export class DnsResources extends Calls {
   }
 
   /**
-   * Creates a name, e.g. `www.example.com` or `*.example.com`, with its addresses. Needs an administrator.
+   * Creates a DNS name, such as `www.example.com` or `*.example.com`, with its IP addresses. Requires admin
+   * permissions.
    *
-   * @throws `NOT_FOUND` if there is no such domain.
+   * @throws `NOT_FOUND` if the domain does not exist.
    */
   create(
     fqdn: string | ({ fqdn: string } & CreateDnsResource & CallOptions),
@@ -118,7 +119,7 @@ export class DnsResources extends Calls {
   }
 
   /**
-   * Changes a name. Needs an administrator.
+   * Updates a DNS resource. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such dns resource.
    */
@@ -127,7 +128,7 @@ export class DnsResources extends Calls {
   }
 
   /**
-   * Deletes a name with its records. Answers whether there was one. Needs an administrator.
+   * Deletes a DNS resource and its records. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such dns resource.
    */

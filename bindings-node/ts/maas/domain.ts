@@ -2,63 +2,66 @@
 
 import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 
-/** Beside its name, what a new domain has. */
+/** Optional settings for a new domain. */
 export interface CreateDomain {
-  /** Whether MAAS answers for it. Default true. */
+  /** Whether MAAS is authoritative for the domain. Default: true. */
   authoritative?: boolean | undefined;
-  /** The time to live of its records, in seconds. */
+  /** The default TTL of the domain's records, in seconds. */
   ttl?: number | undefined;
-  /** The servers that are asked instead, if MAAS does not answer for it. */
+  /** The DNS servers to forward queries to if MAAS is not authoritative for the domain. */
   forward_dns_servers?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A DNS domain. */
 export interface Domain {
-  /** The number. The default domain has 0. */
+  /** The ID of the domain. The default domain has ID 0. */
   id: number;
-  /** The name. */
+  /** The name of the domain. */
   name: string;
-  /** The time to live of its records, in seconds; `null` for the server's default. */
+  /** The default TTL of the domain's records, in seconds. `null` means the MAAS default. */
   ttl: number | null;
-  /** Whether MAAS answers for it. */
+  /** Whether MAAS is authoritative for the domain. */
   authoritative: boolean;
-  /** How many records it has. */
+  /** The number of DNS records in the domain. */
   resource_record_count: number;
-  /** Whether new machines come into it. */
+  /** Whether this is the default domain for new machines. */
   is_default: boolean;
-  /** Its path on the server. */
+  /** The API path of the domain. */
   resource_uri: string;
 }
 
-/** What to change of a domain. */
+/** The fields to update on a domain. */
 export interface UpdateDomain {
-  /** A new name. */
+  /** The new name of the domain. */
   name?: string | undefined;
-  /** Whether MAAS answers for it. */
+  /** Whether MAAS is authoritative for the domain. */
   authoritative?: boolean | undefined;
-  /** The time to live of its records, in seconds; cleared, the server's default. */
+  /** The default TTL of the domain's records, in seconds. Clear it to use the MAAS default. */
   ttl?: number | null | undefined;
-  /** More servers that are asked instead, if MAAS does not answer for it. MAAS takes none away. */
+  /**
+   * DNS servers to add as forwarders, used if MAAS is not authoritative for the domain. MAAS cannot remove
+   * forwarders.
+   */
   forward_dns_servers?: Many<string> | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** DNS domains. One is named by its number or its name. */
+/** Manages DNS domains. Identify a domain by ID or name. */
 export class Domains extends Calls {
   /**
-   * All domains.
+   * Lists all domains.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Domain>> {
     return this._list('Domains.list', {}, {}, call);
   }
 
   /**
-   * One domain.
+   * Gets a domain.
    *
    * @throws `NOT_FOUND` if there is no such domain.
    */
@@ -67,9 +70,9 @@ export class Domains extends Calls {
   }
 
   /**
-   * Creates a domain. Needs an administrator.
+   * Creates a domain. Requires an administrator.
    *
-   * @throws `ALREADY_EXISTS` if there is one of this name.
+   * @throws `ALREADY_EXISTS` if the name is in use.
    */
   create(
     name: string | ({ name: string } & CreateDomain & CallOptions),
@@ -86,7 +89,7 @@ export class Domains extends Calls {
   }
 
   /**
-   * Changes a domain. Needs an administrator.
+   * Updates a domain. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such domain.
    */
@@ -95,7 +98,7 @@ export class Domains extends Calls {
   }
 
   /**
-   * Lets new machines come into this domain. Needs an administrator.
+   * Sets the default domain for new machines. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such domain.
    */
@@ -104,18 +107,18 @@ export class Domains extends Calls {
   }
 
   /**
-   * Sets the serial number that all zones have next. Needs an administrator.
+   * Sets the next SOA serial number for all DNS zones. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if it is not between 1 and 4294967295.
+   * @throws `BAD_REQUEST` if the serial number is not between 1 and 4294967295.
    */
   async setSerial(serial: number, call?: CallOptions): Promise<void> {
     await this._value('Domains.set_serial', { serial }, {}, call);
   }
 
   /**
-   * Deletes a domain without records. Answers whether there was one. Needs an administrator.
+   * Deletes a domain that has no records. Returns whether it existed. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` for the default domain, `SERVER_ERROR` if it still has records.
+   * @throws `BAD_REQUEST` if the domain is the default domain. `SERVER_ERROR` if it still has records.
    */
   async delete(domain: number | string | Pick<Domain, 'id'>, call?: CallOptions): Promise<boolean> {
     return this._value('Domains.delete', { domain }, {}, call);

@@ -4,71 +4,73 @@ import { type CallOptions, Calls, type List, type Many, definite } from '../call
 import type { Machine } from './machine.js';
 import type { Zone } from './zone.js';
 
-/** Something that happened. */
+/** An entry in the MAAS event log. */
 export interface Event {
-  /** The number; later events have larger ones. */
+  /** The ID of the event. IDs increase over time. */
   id: number;
-  /** The type, e.g. `Deployed` or `Node changed status`. */
+  /** The event type, such as `Deployed` or `Node changed status`. */
   kind: string;
-  /** `DEBUG`, `INFO`, `WARNING`, `ERROR`, `CRITICAL` or `AUDIT`. */
+  /** The log level: `DEBUG`, `INFO`, `WARNING`, `ERROR`, `CRITICAL` or `AUDIT`. */
   level: string;
-  /** What happened, in words; may be empty. */
+  /** The event message. May be empty. */
   description: string;
-  /** The system id of the node; empty if there is none. */
+  /** The system ID of the node. Empty if the event is not about a node. */
   node: string;
   /** The node's hostname. */
   hostname: string;
-  /** The user who caused it. */
+  /** The user who caused the event. */
   username: string;
-  /** When. */
+  /** When the event occurred. */
   created: string | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** Which events to ask for. */
+/** A filter for querying the event log. */
 export interface EventFilter {
-  /** The node's hostname. */
+  /** Only events for nodes with these hostnames. */
   hostname?: Many<string>;
-  /** The node's system id. */
+  /** Only events for nodes with these system IDs. */
   system_id?: Many<string | Pick<Machine, 'system_id'>>;
-  /** The MAC address of any interface of the node. */
+  /** Only events for nodes that have one of these MAC addresses. */
   mac_address?: Many<string>;
-  /** The availability zone, by name. */
+  /** Only events for nodes in these availability zones. */
   zone?: Many<string | Pick<Zone, 'name'>>;
-  /** The name that was given when the machine was allocated. */
+  /** Only events for machines that were allocated with this agent name. */
   agent_name?: string;
-  /** The user who caused it. */
+  /** Only events caused by this user. */
   owner?: string;
-  /** This level or above. Default `INFO`. */
+  /** Minimum log level. Default: `INFO`. */
   level?: string;
-  /** At most so many. Default 100, at most 1000. */
+  /** Maximum number of events to return, up to 1000. Default: 100. */
   limit?: number;
-  /** Only events with a larger number. */
+  /** Only events with an ID greater than this. */
   after?: number;
-  /** Only events with a smaller number. */
+  /** Only events with an ID less than this. */
   before?: number;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Some events, the newest first. */
+/** One page of events, newest first. */
 export interface EventPage {
-  /** How many there are on this page. */
+  /** The number of events on this page. */
   count: number;
-  /** The events. */
+  /** The events on this page, newest first. */
   events: Event[];
-  /** Where newer ones are; never empty. */
+  /** The URI of the page with newer events. Always set. */
   next_uri: string | null;
-  /** Where older ones are; `null` at the end. */
+  /** The URI of the page with older events. `null` on the last page. */
   prev_uri: string | null;
 }
 
-/** Events: what happened to machines. */
+/** Queries the MAAS event log. */
 export class Events extends Calls {
   /**
-   * One page of events, the newest first. It costs the server some 10 ms, so a cursor (`after` the largest number
-   * seen so far) is a cheap way to learn of changes.
+   * Gets one page of events, newest first.
+   *
+   * A query takes MAAS about 10 ms. To poll cheaply for changes, set `after` to the highest event ID that you have
+   * seen.
    *
    * @throws `BAD_REQUEST` for an unknown level or a limit above 1000.
    */
@@ -77,9 +79,9 @@ export class Events extends Calls {
   }
 
   /**
-   * The newest events that the filter lets through: a page of them.
+   * Lists the newest events that match the filter. Returns only the first page.
    *
-   * @throws As `Events.query`.
+   * @throws The same errors as `Events.query`.
    */
   async list(filter?: EventFilter & CallOptions, call?: CallOptions): Promise<List<Event>> {
     return this._list('Events.list', {}, definite(filter), call);

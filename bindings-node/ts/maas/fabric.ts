@@ -3,45 +3,45 @@
 import { type CallOptions, Calls, type List } from '../calls.js';
 import type { Vlan } from './vlan.js';
 
-/** A fabric: switches that carry the same VLANs. */
+/** A fabric: a group of interconnected switches that carry the same VLANs. */
 export interface Fabric {
-  /** The number. */
+  /** The ID of the fabric. */
   id: number;
-  /** The name. */
+  /** The name of the fabric. */
   name: string;
-  /** A class of the user's choice, e.g. `10g`. */
+  /** A user-defined fabric class, such as `10g`. */
   class_type: string | null;
-  /** Its VLANs. */
+  /** The VLANs of the fabric. */
   vlans: Vlan[];
-  /** Its path on the server. */
+  /** The API path of the fabric. */
   resource_uri: string;
 }
 
-/** What a fabric is to have. */
+/** Settings for creating or updating a fabric. */
 export interface FabricOptions {
-  /** The name. Default: `fabric-` and the number. */
+  /** The name of the fabric. Default: `fabric-` followed by its ID. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the fabric. */
   description?: string | undefined;
-  /** A class of the user's choice, e.g. `10g`. */
+  /** A user-defined fabric class, such as `10g`. */
   class_type?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Fabrics. One is named by its number or its name. */
+/** Manages fabrics. Identify a fabric by ID or name. */
 export class Fabrics extends Calls {
   /**
-   * All fabrics with their VLANs.
+   * Lists all fabrics with their VLANs.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Fabric>> {
     return this._list('Fabrics.list', {}, {}, call);
   }
 
   /**
-   * One fabric.
+   * Gets a fabric.
    *
    * @throws `NOT_FOUND` if there is no such fabric.
    */
@@ -50,7 +50,7 @@ export class Fabrics extends Calls {
   }
 
   /**
-   * Creates a fabric with an untagged VLAN. Needs an administrator.
+   * Creates a fabric with an untagged VLAN. Requires an administrator.
    *
    * @throws `BAD_REQUEST` for a reserved name such as `fabric-1`.
    */
@@ -59,7 +59,7 @@ export class Fabrics extends Calls {
   }
 
   /**
-   * Changes a fabric. Needs an administrator.
+   * Updates a fabric. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such fabric.
    */
@@ -68,9 +68,9 @@ export class Fabrics extends Calls {
   }
 
   /**
-   * Deletes a fabric without subnets and interfaces. Answers whether there was one. Needs an administrator.
+   * Deletes a fabric that has no subnets or interfaces. Returns whether it existed. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` names what is still there.
+   * @throws `BAD_REQUEST` if the fabric is still in use. The error lists what uses it.
    */
   async delete(fabric: number | string | Pick<Fabric, 'id'>, call?: CallOptions): Promise<boolean> {
     return this._value('Fabrics.delete', { fabric }, {}, call);

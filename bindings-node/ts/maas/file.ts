@@ -2,31 +2,31 @@
 
 import { type CallOptions, Calls, type List } from '../calls.js';
 
-/** A file that a user keeps on the server. Each user has files of their own. */
+/** A file that a user has stored in MAAS. Each user has a separate set of files. */
 export interface File {
-  /** The name; it may have slashes. */
+  /** The file name. May contain slashes. */
   filename: string;
-  /** The address under which anybody gets it without a key. */
+  /** A URI from which anyone can download the file without an API key. */
   anon_resource_uri: string;
-  /** The content in base64; not in lists. */
+  /** The file content, base64-encoded. Not included in list results. */
   content: string | null;
-  /** Its path on the server. */
+  /** The API path of the file. */
   resource_uri: string;
 }
 
-/** The user's own files. */
+/** Manages the files that the current user has stored in MAAS. */
 export class Files extends Calls {
   /**
-   * All files, or those whose names begin with `prefix`.
+   * Lists your files, optionally only those whose names start with `prefix`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(options?: { prefix?: string | undefined } & CallOptions, call?: CallOptions): Promise<List<File>> {
     return this._list('Files.list', {}, options, call);
   }
 
   /**
-   * One file with its content in base64; `Files.read` gives the bytes.
+   * Gets a file with its base64-encoded content. Use `Files.read` to get the raw bytes.
    *
    * @throws `NOT_FOUND` if there is no such file.
    */
@@ -35,37 +35,33 @@ export class Files extends Calls {
   }
 
   /**
-   * The content of a file.
+   * Downloads the content of a file.
    *
-   * @throws `NOT_FOUND` if there is none of this name.
+   * @throws `NOT_FOUND` if the file does not exist.
    */
   async read(filename: string | Pick<File, 'filename'>, call?: CallOptions): Promise<Uint8Array> {
     return this._bytes('Files.read', { filename }, {}, call);
   }
 
   /**
-   * The content of a file by the secret key in its `anon_resource_uri`, without credentials.
+   * Downloads a file without credentials, using the secret key in its `anon_resource_uri`.
    *
-   * @throws `NOT_FOUND` if there is none.
+   * @throws `NOT_FOUND` if the file does not exist.
    */
   async readByKey(key: string, call?: CallOptions): Promise<Uint8Array> {
     return this._bytes('Files.read_by_key', { key }, {}, call);
   }
 
   /**
-   * Stores a file of at most 10 MiB. One of the same name is replaced.
+   * Uploads a file of at most 10 MiB. Replaces an existing file with the same name.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(filename: string, content: string | Uint8Array, call?: CallOptions): Promise<void> {
     await this._value('Files.create', { filename, content }, {}, call);
   }
 
-  /**
-   * Deletes a file. Answers whether there was one.
-   *
-   * @throws Those of any call.
-   */
+  /** Deletes a file. Returns whether it existed. */
   async delete(filename: string | Pick<File, 'filename'>, call?: CallOptions): Promise<boolean> {
     return this._value('Files.delete', { filename }, {}, call);
   }

@@ -1,25 +1,25 @@
 // Made by `make generate` from the definitions in maas-client.
 
-/** A filesystem. */
+/** A filesystem on a block device or partition, or a special filesystem such as `tmpfs`. */
 export interface Filesystem {
-  /** Its type, e.g. `ext4`, `fat32`, `lvm-pv`, `tmpfs`. */
+  /** The filesystem type, such as `ext4`, `fat32`, `lvm-pv` or `tmpfs`. */
   fstype: string;
-  /** The label. */
+  /** The filesystem label. */
   label: string | null;
-  /** The UUID. */
+  /** The UUID of the filesystem. */
   uuid: string | null;
-  /** Where it is mounted. */
+  /** The mount point. */
   mount_point: string | null;
-  /** Options of the mount. */
+  /** The mount options, as in `/etc/fstab`. */
   mount_options: string | null;
 }
 
-/** How to format a device. */
+/** Options for formatting a block device or partition. */
 export interface FormatOptions {
-  /** The UUID. Default: a new one. */
+  /** The UUID of the filesystem. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** The label. */
+  /** The filesystem label. */
   label?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

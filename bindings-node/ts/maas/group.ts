@@ -3,67 +3,67 @@
 import { type CallOptions, Calls, type List, named } from '../calls.js';
 import type { User } from './user.js';
 
-/** Beside its name, what a new group has. */
+/** Optional settings for a new group. */
 export interface CreateGroup {
-  /** Free text. */
+  /** A description of the group. */
   description?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Something that the users of a group may do. */
+/** A permission granted to the members of a group. */
 export interface Entitlement {
-  /** What it is about: `maas` (everything) or `pool`. */
+  /** The scope of the permission: `maas` (global) or `pool` (one resource pool). */
   resource_type: string;
-  /** The number of the resource pool; 0 for `maas`. */
+  /** The ID of the resource pool, or 0 if `resource_type` is `maas`. */
   resource_id: number;
-  /** What may be done, e.g. `can_deploy_machines`. */
+  /** The name of the permission, such as `can_deploy_machines`. */
   entitlement: string;
 }
 
 /** A group of users. */
 export interface Group {
-  /** The number. */
+  /** The ID of the group. */
   id: number;
-  /** The name. */
+  /** The name of the group. */
   name: string;
-  /** Free text. */
+  /** A description of the group. */
   description: string;
-  /** Its path on the server. */
+  /** The API path of the group. */
   resource_uri: string;
 }
 
-/** A user in a group. */
+/** A member of a user group. */
 export interface GroupMember {
-  /** The user's name. */
+  /** The username. */
   username: string;
-  /** The mail address. */
+  /** The user's email address. */
   email: string;
 }
 
-/** What to change of a group. */
+/** The fields to update on a group. */
 export interface UpdateGroup {
-  /** A new name. */
+  /** The new name of the group. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the group. */
   description?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Groups of users. */
+/** Manages user groups and their entitlements. */
 export class Groups extends Calls {
   /**
-   * All groups. Needs an administrator. Needs version 3.8 or newer.
+   * Lists all groups. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Group>> {
     return this._list('Groups.list', {}, {}, call);
   }
 
   /**
-   * One group. Needs an administrator. Needs version 3.8 or newer.
+   * Gets a group. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such group.
    */
@@ -72,9 +72,9 @@ export class Groups extends Calls {
   }
 
   /**
-   * Creates a group. Needs an administrator. Needs version 3.8 or newer.
+   * Creates a group. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   create(
     name: string | ({ name: string } & CreateGroup & CallOptions),
@@ -91,7 +91,7 @@ export class Groups extends Calls {
   }
 
   /**
-   * Changes a group. Needs an administrator. Needs version 3.8 or newer.
+   * Updates a group. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such group.
    */
@@ -100,7 +100,7 @@ export class Groups extends Calls {
   }
 
   /**
-   * Deletes a group. Answers whether there was one. Needs an administrator. Needs version 3.8 or newer.
+   * Deletes a group. Returns whether it existed. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such group.
    */
@@ -109,7 +109,7 @@ export class Groups extends Calls {
   }
 
   /**
-   * The users in a group. Needs an administrator. Needs version 3.8 or newer.
+   * Lists the members of a group. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such group.
    */
@@ -118,16 +118,16 @@ export class Groups extends Calls {
   }
 
   /**
-   * Puts a user into a group. Needs an administrator. Needs version 3.8 or newer.
+   * Adds a user to a group. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws `STATE_CONFLICT` if the user is in it already.
+   * @throws `STATE_CONFLICT` if the user is already a member.
    */
   async addMember(group: number | Pick<Group, 'id'>, username: string | Pick<User, 'username'>, call?: CallOptions): Promise<void> {
     await this._value('Groups.add_member', { group, username }, {}, call);
   }
 
   /**
-   * Takes a user out of a group. Needs an administrator. Needs version 3.8 or newer.
+   * Removes a user from a group. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such group.
    */
@@ -136,7 +136,7 @@ export class Groups extends Calls {
   }
 
   /**
-   * What the users of a group may do. Needs an administrator. Needs version 3.8 or newer.
+   * Lists the entitlements (permissions) of a group. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such group.
    */
@@ -145,10 +145,10 @@ export class Groups extends Calls {
   }
 
   /**
-   * Allows the users of a group something: for everything (`maas`, 0) or for a resource pool (`pool` and its
-   * number). Needs an administrator. Needs version 3.8 or newer.
+   * Grants an entitlement to a group. For a global entitlement, pass the resource type `maas` and ID 0. For a
+   * resource pool, pass `pool` and the pool's ID. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws `BAD_REQUEST` if there is no such entitlement.
+   * @throws `BAD_REQUEST` if the entitlement does not exist.
    */
   async addEntitlement(
     group: number | Pick<Group, 'id'>,
@@ -161,9 +161,9 @@ export class Groups extends Calls {
   }
 
   /**
-   * Takes such a permission away. Needs an administrator. Needs version 3.8 or newer.
+   * Revokes an entitlement from a group. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws `BAD_REQUEST` if there is no such entitlement.
+   * @throws `BAD_REQUEST` if the entitlement does not exist.
    */
   async removeEntitlement(
     group: number | Pick<Group, 'id'>,

@@ -5,340 +5,342 @@ import type { Subnet } from './subnet.js';
 import type { Vlan } from './vlan.js';
 
 /**
- * How a bond uses its cards.
+ * The Linux bonding mode.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const BondMode = {
-  /** One card sends at a time; the next takes over when it fails. */
+  /** One member is active, and another takes over if it fails. */
   ActiveBackup: 'active-backup',
-  /** Packets go over the cards in turn. */
+  /** Packets are sent over the members in round-robin order. */
   BalanceRr: 'balance-rr',
-  /** The ends of a connection choose the card. */
+  /** A hash of the source and destination selects the member. */
   BalanceXor: 'balance-xor',
-  /** Everything goes over every card. */
+  /** Every packet is sent over all members. */
   Broadcast: 'broadcast',
-  /** LACP: the switch takes part. */
+  /** IEEE 802.3ad link aggregation (LACP). Requires switch support. */
   Lacp: '802.3ad',
-  /** What is sent is spread by load. */
+  /** Outgoing traffic is balanced across the members by load. */
   BalanceTlb: 'balance-tlb',
-  /** What is sent and received is spread by load. */
+  /** Outgoing and incoming traffic is balanced across the members by load. */
   BalanceAlb: 'balance-alb',
 } as const;
 export type BondMode = (typeof BondMode)[keyof typeof BondMode];
 
 /**
- * What makes a bridge.
+ * The implementation of a network bridge.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const BridgeType = {
-  /** The kernel. */
+  /** A standard Linux kernel bridge. */
   Standard: 'standard',
-  /** Open vSwitch. */
+  /** An Open vSwitch bridge. */
   Ovs: 'ovs',
 } as const;
 export type BridgeType = (typeof BridgeType)[keyof typeof BridgeType];
 
 /**
- * What an interface is.
+ * The type of a network interface.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const InterfaceType = {
-  /** A network card's port. */
+  /** A physical NIC port. */
   Physical: 'physical',
-  /** Several ports as one. */
+  /** A bond of several interfaces. */
   Bond: 'bond',
-  /** A bridge. */
+  /** A network bridge. */
   Bridge: 'bridge',
-  /** A VLAN on another interface. */
+  /** A tagged VLAN interface on top of another interface. */
   Vlan: 'vlan',
-  /** A second name of another interface. */
+  /** An alias of another interface. */
   Alias: 'alias',
-  /** Seen on the network, not modelled. */
+  /** An interface that was observed on the network but is not modelled in MAAS. */
   Unknown: 'unknown',
 } as const;
 export type InterfaceType = (typeof InterfaceType)[keyof typeof InterfaceType];
 
 /**
- * How an interface gets its address on a subnet.
+ * How an interface is assigned an IP address on a subnet.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const LinkMode = {
-  /** A free address, given at deployment. */
+  /** MAAS assigns a free IP address at deployment. */
   Auto: 'auto',
-  /** By DHCP. */
+  /** The interface gets its IP address through DHCP. */
   Dhcp: 'dhcp',
-  /** A fixed address. */
+  /** The interface has a static IP address. */
   Static: 'static',
-  /** None: the interface is only brought up. */
+  /** The interface is brought up without an IP address. */
   LinkUp: 'link_up',
 } as const;
 export type LinkMode = (typeof LinkMode)[keyof typeof LinkMode];
 
 /**
- * What chooses the card for a connection in a bond.
+ * The transmit hash policy, which selects the bond member for a flow.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const XmitHashPolicy = {
-  /** The MAC addresses. */
+  /** Hashes the MAC addresses. */
   Layer2: 'layer2',
-  /** MAC and IP addresses. */
+  /** Hashes the MAC and IP addresses. */
   Layer2And3: 'layer2+3',
-  /** IP addresses and ports. */
+  /** Hashes the IP addresses and ports. */
   Layer3And4: 'layer3+4',
-  /** The inner MAC and IP addresses of tunnels. */
+  /** Hashes the inner MAC and IP addresses of encapsulated traffic. */
   Encap2And3: 'encap2+3',
-  /** The inner IP addresses and ports of tunnels. */
+  /** Hashes the inner IP addresses and ports of encapsulated traffic. */
   Encap3And4: 'encap3+4',
 } as const;
 export type XmitHashPolicy = (typeof XmitHashPolicy)[keyof typeof XmitHashPolicy];
 
-/** Beside its name and cards, what a new bond has. */
+/** Optional settings for a new bond. */
 export interface CreateBond {
-  /** The MAC address. Default: that of the first card. */
+  /** The MAC address of the bond. Default: the MAC address of its first member. */
   mac_address?: string | undefined;
-  /** The number of the VLAN. Default: that of the cards, which must be on the same. */
+  /** The MAAS ID of the VLAN. Default: the VLAN of the members, which must all be on the same VLAN. */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** Tags. */
+  /** The tags of the bond. */
   tags?: Many<string> | undefined;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | undefined;
-  /** Whether it takes IPv6 router advertisements. */
+  /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
-  /** How it uses its cards. */
+  /** The bonding mode. */
   bond_mode?: BondMode | undefined;
-  /** How often the cards are looked at, in milliseconds. Default 100. */
+  /** The link monitoring interval, in milliseconds. Default: 100. */
   bond_miimon?: number | undefined;
-  /** How long a card is waited for after it failed, in milliseconds. */
+  /** The delay before a bond member is disabled after its link fails, in milliseconds. */
   bond_downdelay?: number | undefined;
-  /** How long a card is waited for after it came back, in milliseconds. */
+  /** The delay before a bond member is enabled after its link recovers, in milliseconds. */
   bond_updelay?: number | undefined;
-  /** How often LACP speaks: `slow` (the default, every 30 s) or `fast` (every second). */
+  /** The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second). */
   bond_lacp_rate?: string | undefined;
-  /** What chooses the card for a connection. */
+  /** The transmit hash policy, which selects the bond member for a flow. */
   bond_xmit_hash_policy?: XmitHashPolicy | undefined;
-  /** How often the neighbours are notified after a change. Default 1. */
+  /** The number of gratuitous ARP messages to send after a failover. Default: 1. */
   bond_num_grat_arp?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Beside what it stands on, what a new bridge has. */
+/** Optional settings for a new bridge. */
 export interface CreateBridge {
-  /** The name. MAAS refuses a bridge without one. */
+  /** The name of the bridge. Required by MAAS. */
   name?: string | undefined;
-  /** The MAC address. Default: that of the interface below. */
+  /** The MAC address of the bridge. Default: the MAC address of the parent interface. */
   mac_address?: string | undefined;
-  /** The number of the VLAN. Default: that of the interface below. */
+  /** The MAAS ID of the VLAN. Default: the VLAN of the parent interface. */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** Tags. */
+  /** The tags of the bridge. */
   tags?: Many<string> | undefined;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | undefined;
-  /** Whether it takes IPv6 router advertisements. */
+  /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
-  /** What makes it. */
+  /** The bridge type: a standard Linux bridge or Open vSwitch. */
   bridge_type?: BridgeType | undefined;
-  /** Whether it runs the spanning tree protocol. */
+  /** Whether to enable the Spanning Tree Protocol (STP) on the bridge. */
   bridge_stp?: boolean | undefined;
-  /** The forward delay, in seconds. Default 15. */
+  /** The bridge forward delay, in seconds. Default: 15. */
   bridge_fd?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Beside its MAC address, what a new card has. */
+/** Optional settings for a new interface. */
 export interface CreatePhysical {
-  /** The name. Default: `eth` and a number. */
+  /** The interface name. Default: `eth` followed by a number. */
   name?: string | undefined;
-  /** The number of the VLAN; without one, it is disconnected. */
+  /** The MAAS ID of the VLAN. If omitted, the interface is disconnected. */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** Tags. */
+  /** The tags of the interface. */
   tags?: Many<string> | undefined;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | undefined;
-  /** Whether it takes IPv6 router advertisements. */
+  /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
-  /** Whether it is in use. Default true. */
+  /** Whether the interface is enabled. Default: true. */
   enabled?: boolean | undefined;
-  /** The number of the NUMA node. */
+  /** The index of the NUMA node that the interface is attached to. */
   numa_node?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Beside its VLAN and what it stands on, what a new VLAN interface has. */
+/** Optional settings for a new VLAN interface. */
 export interface CreateVlanInterface {
-  /** Tags. */
+  /** The tags of the VLAN interface. */
   tags?: Many<string> | undefined;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | undefined;
-  /** Whether it takes IPv6 router advertisements. */
+  /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An address that commissioning found on an interface. */
+/** An IP address that commissioning discovered on an interface. */
 export interface DiscoveredAddress {
-  /** The address. */
+  /** The discovered IP address. */
   ip_address: string | null;
-  /** The subnet it belongs to. */
+  /** The subnet that contains the address. */
   subnet: Subnet | null;
 }
 
 /** A network interface of a machine. */
 export interface Interface {
-  /** The number. */
+  /** The ID of the interface. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The name, e.g. `eth0`. */
+  /** The name of the interface, such as `eth0`. */
   name: string;
-  /** What it is. */
+  /** The interface type, such as physical, bond, bridge or VLAN. */
   kind: InterfaceType;
-  /** The MAC address. */
+  /** The MAC address of the interface. */
   mac_address: string | null;
-  /** The VLAN; `null` when disconnected. */
+  /** The VLAN of the interface. `null` if the interface is disconnected. */
   vlan: Vlan | null;
-  /** The names of the interfaces that it is made of. */
+  /** The names of the parent interfaces, such as the members of a bond. */
   parents: string[];
-  /** The names of the interfaces made of it. */
+  /** The names of the interfaces that are built on this one. */
   children: string[];
-  /** Tags. */
+  /** The tags of the interface. */
   tags: string[];
-  /** Whether it is in use. */
+  /** Whether the interface is enabled. */
   enabled: boolean;
-  /** Its connections to subnets. */
+  /** The subnet links (IP configuration) of the interface. */
   links: Link[];
-  /** Parameters of bonds, bridges and others, e.g. `mtu`, `bond_mode`, `bridge_stp`. */
+  /** Type-specific parameters, such as `mtu`, `bond_mode` or `bridge_stp`. */
   params: Record<string, unknown>;
-  /** The addresses that commissioning found. */
+  /** The IP addresses that commissioning discovered. */
   discovered: DiscoveredAddress[];
-  /** The largest packet, in bytes. */
+  /** The effective MTU, in bytes. */
   effective_mtu: number;
-  /** The card's maker. */
+  /** The NIC vendor. */
   vendor: string | null;
-  /** The card's model. */
+  /** The NIC model. */
   product: string | null;
-  /** The card's firmware. */
+  /** The NIC firmware version. */
   firmware_version: string | null;
-  /** Whether a cable is plugged in. */
+  /** Whether the NIC has a link (a cable is connected). */
   link_connected: boolean;
-  /** The card's speed, in Mbit/s; 0 if unknown. */
+  /** The maximum speed of the NIC, in Mbit/s, or 0 if unknown. */
   interface_speed: number;
-  /** The speed of the connection, in Mbit/s; 0 if unknown. */
+  /** The negotiated link speed, in Mbit/s, or 0 if unknown. */
   link_speed: number;
-  /** The number of the NUMA node. */
+  /** The index of the NUMA node that the interface is attached to. */
   numa_node: number | null;
-  /** How many virtual functions the card offers. */
+  /** The maximum number of SR-IOV virtual functions that the NIC supports. */
   sriov_max_vf: number;
-  /** Its path on the server. */
+  /** The API path of the interface. */
   resource_uri: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: InterfaceType;
 }
 
-/** An interface's connection to a subnet. */
+/** A link between an interface and a subnet, with its IP configuration. */
 export interface Link {
-  /** The number. */
+  /** The ID of the link. */
   id: number;
-  /** How the address is got. */
+  /** How the IP address is assigned. */
   mode: LinkMode;
-  /** The address, if there is one. */
+  /** The IP address, if one is assigned. */
   ip_address: string | null;
-  /** The subnet, unless the interface is only brought up. */
+  /** The linked subnet. May be absent if the mode is `link_up`. */
   subnet: Subnet | null;
 }
 
-/** Beside its mode, what a link has. */
+/** Options for linking an interface to a subnet. */
 export interface LinkOptions {
-  /** The subnet, by number. */
+  /** The ID of the subnet. */
   subnet?: number | Pick<Subnet, 'id'> | undefined;
-  /** The address, for `LinkMode.Static`. Default: a free one. */
+  /** The IP address, for `LinkMode.Static`. Default: a free address in the subnet. */
   ip_address?: string | undefined;
-  /** Whether to link although other links are there that this one cannot stand beside. */
+  /** Whether to create the link even if it conflicts with existing links on the interface. */
   force?: boolean | undefined;
-  /** Whether the subnet's gateway becomes the machine's. */
+  /** Whether to use the subnet's gateway as the machine's default gateway. */
   default_gateway?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /**
- * What to change of an interface. Of a deployed machine only name, MAC address and what is measured can be
- * changed.
+ * The fields to update on an interface. On a deployed machine, only the name, the MAC address and the link status
+ * and speeds can be changed.
  */
 export interface UpdateInterface {
-  /** A new name. */
+  /** The new name of the interface. */
   name?: string | undefined;
-  /** The MAC address. */
+  /** The MAC address of the interface. */
   mac_address?: string | undefined;
-  /** The number of the VLAN; cleared, it is disconnected. */
+  /** The MAAS ID of the VLAN. Clear it to disconnect the interface. */
   vlan?: number | Pick<Vlan, 'id'> | null | undefined;
-  /** Tags. */
+  /** The tags of the interface. */
   tags?: Many<string> | null | undefined;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu?: number | null | undefined;
-  /** Whether it takes IPv6 router advertisements. */
+  /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
-  /** The numbers of a bond's cards, and from 3.8 on of what is below a bridge. */
+  /** The IDs of a bond's member interfaces. In MAAS 3.8 or newer, this can also be the parent of a bridge. */
   parents?: Many<number | Pick<Interface, 'id'>> | undefined;
-  /** The number of the interface below a bridge or VLAN. */
+  /** The ID of the parent interface of a bridge or VLAN interface. */
   parent?: number | Pick<Interface, 'id'> | undefined;
-  /** How a bond uses its cards. */
+  /** The bonding mode. */
   bond_mode?: BondMode | undefined;
-  /** How often a bond's cards are looked at, in milliseconds. */
+  /** The link monitoring interval of a bond, in milliseconds. */
   bond_miimon?: number | undefined;
-  /** How long a card is waited for after it failed, in milliseconds. */
+  /** The delay before a bond member is disabled after its link fails, in milliseconds. */
   bond_downdelay?: number | undefined;
-  /** How long a card is waited for after it came back, in milliseconds. */
+  /** The delay before a bond member is enabled after its link recovers, in milliseconds. */
   bond_updelay?: number | undefined;
-  /** How often LACP speaks: `slow` or `fast`. */
+  /** The LACP packet rate: `slow` or `fast`. */
   bond_lacp_rate?: string | undefined;
-  /** What chooses the card for a connection. */
+  /** The transmit hash policy, which selects the bond member for a flow. */
   bond_xmit_hash_policy?: XmitHashPolicy | undefined;
-  /** How often the neighbours are notified after a change of a bond. */
+  /** The number of gratuitous ARP messages that a bond sends after a failover. */
   bond_num_grat_arp?: number | undefined;
-  /** What makes a bridge. */
+  /** The bridge type: a standard Linux bridge or Open vSwitch. */
   bridge_type?: BridgeType | undefined;
-  /** Whether a bridge runs the spanning tree protocol. */
+  /** Whether to enable the Spanning Tree Protocol (STP) on a bridge. */
   bridge_stp?: boolean | undefined;
   /** A bridge's forward delay, in seconds. */
   bridge_fd?: number | undefined;
-  /** Whether a card is in use. */
+  /** Whether a physical interface is enabled. */
   enabled?: boolean | undefined;
-  /** The number of a card's NUMA node. */
+  /** The index of the NUMA node that a physical interface is attached to. */
   numa_node?: number | undefined;
-  /** Whether a cable is plugged in. */
+  /** Whether the NIC has a link (a cable is connected). */
   link_connected?: boolean | undefined;
-  /** The card's speed, in Mbit/s. */
+  /** The maximum speed of the NIC, in Mbit/s. */
   interface_speed?: number | undefined;
-  /** The speed of the connection, in Mbit/s. */
+  /** The negotiated link speed, in Mbit/s. */
   link_speed?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /**
- * The interfaces of a node. One is named by its number or its name. They can be changed while the machine is New,
- * Ready, Allocated, Broken or after a failed test: by administrators. Those of a device are its owner's, too.
+ * Manages the network interfaces of a node. Identify an interface by ID or name.
+ *
+ * Admins can change a machine's interfaces while it is New, Ready, Allocated, Broken or Failed testing. The owner
+ * of a device can also change that device's interfaces.
  */
 export class Interfaces extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All interfaces of the node.
+   * Lists all interfaces of the node.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
@@ -347,7 +349,7 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * One interface.
+   * Gets an interface.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
@@ -356,7 +358,7 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Adds a card that commissioning did not find. Needs an administrator.
+   * Adds a physical interface that commissioning did not detect. Requires an administrator.
    *
    * @throws `ALREADY_EXISTS` if another interface has this MAC address.
    */
@@ -375,9 +377,9 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Makes one interface of several cards. Needs an administrator.
+   * Creates a bond from several interfaces. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if they are not on the same VLAN, or one has a bond already.
+   * @throws `BAD_REQUEST` if the interfaces are on different VLANs, or one is already in a bond.
    */
   createBond(given: ({ name: string; parents: Many<number | Pick<Interface, 'id'>> } & CreateBond & CallOptions)): Promise<Interface>;
   createBond(
@@ -396,7 +398,7 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Puts a bridge on an interface. Needs an administrator.
+   * Creates a bridge on an interface. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
@@ -405,9 +407,9 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Puts a tagged VLAN on an interface. Needs an administrator.
+   * Creates a tagged VLAN interface on a parent interface. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if the VLAN is untagged, or is there already.
+   * @throws `BAD_REQUEST` if the VLAN is untagged or the VLAN interface already exists.
    */
   async createVlan(
     parent: number | Pick<Interface, 'id'>,
@@ -419,7 +421,7 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Changes an interface. Needs the owner or an administrator.
+   * Updates an interface. Requires the owner or an administrator.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
@@ -432,7 +434,7 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Deletes an interface. Answers whether there was one. Needs the owner or an administrator.
+   * Deletes an interface. Returns whether it existed. Requires the owner or an administrator.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
@@ -441,9 +443,9 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Connects an interface to a subnet. Needs the owner or an administrator.
+   * Links an interface to a subnet. Requires the owner or an administrator.
    *
-   * @throws `ALREADY_EXISTS` if the address is taken, `BAD_REQUEST` if it is not in the subnet.
+   * @throws `ALREADY_EXISTS` if the IP address is in use. `BAD_REQUEST` if it is outside the subnet.
    */
   async linkSubnet(
     interface_: number | string | Pick<Interface, 'id'>,
@@ -455,7 +457,7 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Ends a connection, by the number of the link. Needs the owner or an administrator.
+   * Removes a subnet link from an interface. Identify the link by its ID. Requires the owner or an administrator.
    *
    * @throws `BAD_REQUEST` if the interface has no such link.
    */
@@ -464,7 +466,8 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Ends all connections and takes the interface off its VLAN. Needs the owner or an administrator.
+   * Disconnects an interface from its VLAN. Also removes all of its subnet links. Requires the owner or an
+   * administrator.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
@@ -473,10 +476,10 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Makes the gateway of an interface's subnet the machine's; `link` chooses between several. Needs the owner or an
-   * administrator.
+   * Sets the machine's default gateway to the gateway of an interface's subnet. Pass `link` if the interface has
+   * several links. Requires the owner or an administrator.
    *
-   * @throws `BAD_REQUEST` if there is no gateway.
+   * @throws `BAD_REQUEST` if the subnet has no gateway.
    */
   async setDefaultGateway(
     interface_: number | string | Pick<Interface, 'id'>,
@@ -487,7 +490,8 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Adds a tag, by which allocations can ask for the interface. Needs the owner or an administrator.
+   * Adds a tag to an interface. Interface constraints can match the tag during allocation. Requires the owner or an
+   * administrator.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
@@ -496,7 +500,7 @@ export class Interfaces extends Calls {
   }
 
   /**
-   * Removes a tag. Needs the owner or an administrator.
+   * Removes a tag from an interface. Requires the owner or an administrator.
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */

@@ -5,87 +5,87 @@ import type { Interface } from './interface.js';
 import type { Subnet } from './subnet.js';
 import type { User } from './user.js';
 
-/** An address that MAAS keeps account of. */
+/** An IP address that MAAS tracks. */
 export interface IpAddress {
-  /** The address. */
+  /** The IP address. */
   ip: string | null;
-  /** How it came: 4 is reserved by a user, 6 was observed. */
+  /** How the address was allocated, such as 4 (reserved by a user) or 6 (discovered). */
   alloc_type: number;
-  /** The same as the server shows it. */
+  /** The display name of `alloc_type`. */
   alloc_type_name: string;
-  /** The subnet. */
+  /** The subnet that contains the IP address. */
   subnet: Subnet | null;
-  /** The interfaces that have it. */
+  /** The interfaces that use the address. */
   interface_set: Interface[];
-  /** Who reserved it. */
+  /** The user who reserved the address. */
   owner: User | null;
-  /** When it came. */
+  /** When the IP address was created. */
   created: string | null;
-  /** Its path on the server. */
+  /** The API path of the IP address. */
   resource_uri: string;
 }
 
-/** Which addresses to list. */
+/** A filter for listing IP addresses. */
 export interface IpAddressFilter {
-  /** This address. */
+  /** Only this IP address. */
   ip?: string;
-  /** Whether to list those of all users. Needs an administrator. */
+  /** Whether to include the addresses of all users. Requires admin permissions. */
   all?: boolean;
-  /** The user who reserved them. Needs an administrator. */
+  /** Only addresses reserved by this user. Requires admin permissions. */
   owner?: string | Pick<User, 'username'>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How to give an address free. */
+/** Options for releasing an IP address. */
 export interface ReleaseIpAddress {
-  /** Whether it may be another user's. Needs an administrator. */
+  /** Whether to release the address even if another user reserved it. Requires admin permissions. */
   force?: boolean | undefined;
-  /** Whether it may be one that was only observed. */
+  /** Whether to release an address that was discovered rather than reserved. */
   discovered?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which address to reserve: this one, or a free one of the subnet. */
+/** The IP address to reserve: either a specific address or any free address in a subnet. */
 export interface ReserveIpAddress {
-  /** The subnet, by network, e.g. `10.10.0.0/24`. */
+  /** The CIDR of the subnet to reserve a free address in, such as `10.10.0.0/24`. */
   subnet?: string | undefined;
-  /** The address. */
+  /** The specific IP address to reserve. */
   ip?: string | undefined;
-  /** The name it gets in DNS. */
+  /** The DNS hostname to assign to the address. */
   hostname?: string | undefined;
-  /** The MAC address that gets it by DHCP. */
+  /** The MAC address that DHCP should lease the address to. */
   mac_address?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Addresses that users reserve, outside of machines. */
+/** Manages IP addresses that users reserve for use outside MAAS machines. */
 export class IpAddresses extends Calls {
   /**
-   * The addresses that the user has reserved, or those that the filter lets through.
+   * Lists the IP addresses that you have reserved, or those that match the filter.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: IpAddressFilter & CallOptions, call?: CallOptions): Promise<List<IpAddress>> {
     return this._list('IpAddresses.list', {}, definite(filter), call);
   }
 
   /**
-   * Reserves an address.
+   * Reserves an IP address.
    *
-   * @throws `ALREADY_EXISTS` if it is taken, `NOT_FOUND` if it is in a reserved range, `UNAVAILABLE` if the subnet
-   * has none left.
+   * @throws `ALREADY_EXISTS` if the address is in use. `NOT_FOUND` if it is in a reserved range. `UNAVAILABLE` if
+   * the subnet has no free addresses.
    */
   async reserve(options?: ReserveIpAddress & CallOptions, call?: CallOptions): Promise<IpAddress> {
     return this._value('IpAddresses.reserve', {}, options, call);
   }
 
   /**
-   * Gives an address free.
+   * Releases a reserved IP address.
    *
-   * @throws `BAD_REQUEST` if the user has not reserved it.
+   * @throws `BAD_REQUEST` if you have not reserved the address.
    */
   release(
     ip: string | ({ ip: string } & ReleaseIpAddress & CallOptions),

@@ -5,75 +5,75 @@ import type { Subnet } from './subnet.js';
 import type { User } from './user.js';
 
 /**
- * What a range of addresses is for.
+ * The purpose of an IP range.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const IpRangeType = {
-  /** MAAS's DHCP gives them out. */
+  /** MAAS leases these addresses through DHCP. */
   Dynamic: 'dynamic',
-  /** MAAS leaves them alone; on a subnet that it does not manage, it uses only these. */
+  /** On a managed subnet, MAAS never assigns these addresses. On an unmanaged subnet, it assigns only these. */
   Reserved: 'reserved',
 } as const;
 export type IpRangeType = (typeof IpRangeType)[keyof typeof IpRangeType];
 
-/** Beside its type and addresses, what a new range has. */
+/** Optional settings for a new IP range. */
 export interface CreateIpRange {
-  /** The number of the subnet. Default: the one that has the addresses. */
+  /** The ID of the subnet. Default: the subnet that contains the range. */
   subnet?: number | Pick<Subnet, 'id'> | undefined;
-  /** Free text. */
+  /** A comment on the IP range. */
   comment?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A range of addresses that is kept for something. */
+/** A reserved or dynamic range of IP addresses in a subnet. */
 export interface IpRange {
-  /** The number. */
+  /** The ID of the IP range. */
   id: number;
-  /** What it is for. */
+  /** Whether the range is dynamic or reserved. */
   kind: IpRangeType;
-  /** The first address. */
+  /** The first IP address of the range. */
   start_ip: string;
-  /** The last address. */
+  /** The last IP address of the range. */
   end_ip: string;
-  /** The subnet. */
+  /** The subnet that contains the IP range. */
   subnet: Subnet | null;
-  /** Who made it. */
+  /** The user who created the range. */
   user: User | null;
-  /** Free text. */
+  /** A comment on the IP range. */
   comment: string;
-  /** Its path on the server. */
+  /** The API path of the IP range. */
   resource_uri: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: IpRangeType;
 }
 
-/** What to change of a range. */
+/** The fields to update on an IP range. */
 export interface UpdateIpRange {
-  /** The first address. */
+  /** The first IP address of the range. */
   start_ip?: string | undefined;
-  /** The last address. */
+  /** The last IP address of the range. */
   end_ip?: string | undefined;
-  /** Free text. MAAS keeps the old one where an empty one is given. */
+  /** A comment on the range. MAAS ignores an empty value and keeps the existing comment. */
   comment?: string | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Ranges of addresses that are kept for something. */
+/** Manages reserved and dynamic IP ranges. */
 export class IpRanges extends Calls {
   /**
-   * All ranges.
+   * Lists all IP ranges.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<IpRange>> {
     return this._list('IpRanges.list', {}, {}, call);
   }
 
   /**
-   * One range.
+   * Gets an IP range.
    *
    * @throws `NOT_FOUND` if there is no such ip range.
    */
@@ -82,9 +82,9 @@ export class IpRanges extends Calls {
   }
 
   /**
-   * Keeps the addresses from the first to the last one. A dynamic range needs an administrator.
+   * Creates a reserved or dynamic IP range. A dynamic range requires admin permissions.
    *
-   * @throws `BAD_REQUEST` if one of them is in use, in another range or outside the subnet.
+   * @throws `BAD_REQUEST` if an address is in use, in another range or outside the subnet.
    */
   create(given: ({ kind: IpRangeType; start_ip: string; end_ip: string } & CreateIpRange & CallOptions)): Promise<IpRange>;
   create(kind: IpRangeType, start_ip: string, end_ip: string, options?: CreateIpRange & CallOptions, call?: CallOptions): Promise<IpRange>;
@@ -99,7 +99,7 @@ export class IpRanges extends Calls {
   }
 
   /**
-   * Changes a range. Needs the owner or an administrator.
+   * Updates an IP range. Requires the owner or an administrator.
    *
    * @throws `NOT_FOUND` if there is no such ip range.
    */
@@ -108,7 +108,8 @@ export class IpRanges extends Calls {
   }
 
   /**
-   * Gives the addresses of a range free. Answers whether there was one. Needs the owner or an administrator.
+   * Deletes an IP range, which frees its addresses. Returns whether it existed. Requires the owner or an
+   * administrator.
    *
    * @throws `NOT_FOUND` if there is no such ip range.
    */

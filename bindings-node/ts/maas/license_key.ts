@@ -4,29 +4,29 @@ import { type CallOptions, Calls, type List, type Secret } from '../calls.js';
 
 /** The licence key for one release of an operating system, such as Windows. */
 export interface LicenseKey {
-  /** The operating system, e.g. `windows`. */
+  /** The operating system, such as `windows`. */
   osystem: string;
-  /** The release, e.g. `win2012r2`. */
+  /** The release, such as `win2012r2`. */
   distro_series: string;
-  /** The key. */
+  /** The licence key. */
   license_key: string;
-  /** Its path on the server. */
+  /** The API path of the licence key. */
   resource_uri: string;
 }
 
-/** Licence keys of operating systems. */
+/** Manages licence keys for operating systems such as Windows. */
 export class LicenseKeys extends Calls {
   /**
-   * All licence keys. Needs an administrator.
+   * Lists all licence keys. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<LicenseKey>> {
     return this._list('LicenseKeys.list', {}, {}, call);
   }
 
   /**
-   * The key for one release. Needs an administrator.
+   * Gets the licence key for an OS release. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such license key.
    */
@@ -35,16 +35,17 @@ export class LicenseKeys extends Calls {
   }
 
   /**
-   * Stores the key for a release whose image is there. Needs an administrator.
+   * Stores the licence key for an OS release. MAAS must already have an image for the release. Requires an
+   * administrator.
    *
-   * @throws `BAD_REQUEST` if there is no such image, or it takes no such key.
+   * @throws `BAD_REQUEST` if the image does not exist or does not accept this key.
    */
   async create(osystem: string, distro_series: string, license_key: string | Secret, call?: CallOptions): Promise<LicenseKey> {
     return this._value('LicenseKeys.create', { osystem, distro_series, license_key }, {}, call);
   }
 
   /**
-   * Changes the key for a release. Needs an administrator.
+   * Updates the licence key for an OS release. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such license key.
    */
@@ -53,7 +54,7 @@ export class LicenseKeys extends Calls {
   }
 
   /**
-   * Deletes the key for a release. Answers whether there was one. Needs an administrator.
+   * Deletes the licence key for an OS release. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such license key.
    */

@@ -21,87 +21,87 @@ import type { VolumeGroup } from './volume_group.js';
 import type { Zone } from './zone.js';
 
 /**
- * What becomes of a machine whose deployment failed.
+ * What to do with a machine whose deployment failed.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const AfterFailure = {
-  /** It is given back. */
+  /** Release the machine. */
   Release: 'release',
   /**
-   * It is marked as broken, so that nobody gets it until it was repaired. That is for machines whose installation
-   * failed; those that took too long, or that MAAS refused to deploy, are given back.
+   * Mark the machine as Broken, so that it is not allocated again until it is repaired. Applies only if the
+   * installation failed. A machine that timed out, or that MAAS refused to deploy, is released instead.
    */
   MarkBroken: 'mark_broken',
-  /** It stays as it is, for somebody to look at. */
+  /** Leave the machine in its current state for investigation. */
   Keep: 'keep',
 } as const;
 export type AfterFailure = (typeof AfterFailure)[keyof typeof AfterFailure];
 
 /**
- * What happened to a machine.
+ * The kind of change that a watch reports.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ChangeKind = {
-  /** It was there when the watch began. */
+  /** The machine matched the filter when the watch started. */
   Present: 'present',
-  /** The filter lets it through now. */
+  /** The machine has started to match the filter. */
   Added: 'added',
-  /** It is another one than before. */
+  /** The machine has changed since it was last reported. */
   Changed: 'changed',
-  /** The filter does not let it through any more, or it is gone. */
+  /** The machine no longer matches the filter, or was deleted. */
   Removed: 'removed',
 } as const;
 export type ChangeKind = (typeof ChangeKind)[keyof typeof ChangeKind];
 
 /**
- * Where a machine stands in its life.
+ * The lifecycle status of a machine.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const NodeStatus = {
-  /** Enlisted, not commissioned yet. */
+  /** The machine is enlisted but not yet commissioned. */
   New: 'New',
-  /** Being inspected. */
+  /** MAAS is commissioning the machine to inventory its hardware. */
   Commissioning: 'Commissioning',
-  /** Inspection failed. */
+  /** Commissioning failed. */
   FailedCommissioning: 'Failed commissioning',
-  /** Cannot be contacted. */
+  /** MAAS cannot contact the machine. */
   Missing: 'Missing',
-  /** Free for use. */
+  /** The machine is commissioned and available for allocation. */
   Ready: 'Ready',
-  /** Set aside for a user. */
+  /** The machine is reserved for a user. */
   Reserved: 'Reserved',
-  /** Running an operating system for its owner. */
+  /** The machine is running an operating system for its owner. */
   Deployed: 'Deployed',
-  /** Taken out of service. */
+  /** The machine has been taken out of service. */
   Retired: 'Retired',
-  /** Marked as broken. */
+  /** The machine is marked as broken. */
   Broken: 'Broken',
-  /** Being installed. */
+  /** MAAS is installing an operating system on the machine. */
   Deploying: 'Deploying',
-  /** Has an owner, not deployed. */
+  /** The machine is allocated to a user but not yet deployed. */
   Allocated: 'Allocated',
-  /** Installation failed. */
+  /** The deployment failed. */
   FailedDeployment: 'Failed deployment',
-  /** Being given back. */
+  /** The machine is being released. */
   Releasing: 'Releasing',
-  /** Giving back failed. */
+  /** Releasing the machine failed. */
   FailedReleasing: 'Releasing failed',
-  /** Disks are being erased. */
+  /** MAAS is erasing the machine's disks. */
   DiskErasing: 'Disk erasing',
-  /** Erasing failed. */
+  /** Erasing the disks failed. */
   FailedDiskErasing: 'Failed disk erasing',
-  /** In rescue mode. */
+  /** The machine is in rescue mode. */
   RescueMode: 'Rescue mode',
-  /** Going into rescue mode. */
+  /** The machine is entering rescue mode. */
   EnteringRescueMode: 'Entering rescue mode',
-  /** Did not get into rescue mode. */
+  /** The machine failed to enter rescue mode. */
   FailedEnteringRescueMode: 'Failed to enter rescue mode',
-  /** Coming back from rescue mode. */
+  /** The machine is exiting rescue mode. */
   ExitingRescueMode: 'Exiting rescue mode',
-  /** Did not come back from rescue mode. */
+  /** The machine failed to exit rescue mode. */
   FailedExitingRescueMode: 'Failed to exit rescue mode',
   /** Hardware tests are running. */
   Testing: 'Testing',
@@ -110,7 +110,7 @@ export const NodeStatus = {
 } as const;
 export type NodeStatus = (typeof NodeStatus)[keyof typeof NodeStatus];
 
-/** What calls take for a `NodeStatus`: what people see, or the server's own name. */
+/** A `NodeStatus` as an argument: either its display name or its name in the API. */
 export type NodeStatusName =
   | NodeStatus
   | 'new'
@@ -138,58 +138,58 @@ export type NodeStatusName =
   | 'failed_testing';
 
 /**
- * Whether a machine is on, as far as MAAS knows.
+ * The power state of a machine, as last seen by MAAS.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const PowerState = {
-  /** On. */
+  /** The machine is powered on. */
   On: 'on',
-  /** Off. */
+  /** The machine is powered off. */
   Off: 'off',
-  /** Not known. */
+  /** The power state is unknown. */
   Unknown: 'unknown',
-  /** The power controller could not be asked. */
+  /** MAAS could not query the BMC. */
   Error: 'error',
 } as const;
 export type PowerState = (typeof PowerState)[keyof typeof PowerState];
 
 /**
- * How a set of scripts ended, or how far it is.
+ * The status of a script or a set of scripts.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ScriptStatus = {
-  /** There are no results. */
+  /** No script results are available. */
   Unknown: 'Unknown',
-  /** Not begun. */
+  /** The script has not started. */
   Pending: 'Pending',
-  /** Under way. */
+  /** The script is running. */
   Running: 'Running',
-  /** Good. */
+  /** The script passed. */
   Passed: 'Passed',
-  /** Bad. */
+  /** The script failed. */
   Failed: 'Failed',
-  /** Took too long. */
+  /** The script exceeded its time limit. */
   TimedOut: 'Timed out',
-  /** Stopped by somebody. */
+  /** The script was aborted. */
   Aborted: 'Aborted',
-  /** Works, but not well. */
+  /** The hardware works, but the script found it degraded. */
   Degraded: 'Degraded',
-  /** Installing what the script needs. */
+  /** The script's dependencies are being installed. */
   Installing: 'Installing dependencies',
-  /** What the script needs could not be installed. */
+  /** The script's dependencies could not be installed. */
   FailedInstalling: 'Failed installing dependencies',
-  /** Left out. */
+  /** The script was skipped. */
   Skipped: 'Skipped',
-  /** Applying a network configuration. */
+  /** The network configuration is being applied before the script runs. */
   ApplyingNetconf: 'Applying custom network configuration',
   /** The network configuration could not be applied. */
   FailedApplyingNetconf: 'Failed to apply custom network configuration',
 } as const;
 export type ScriptStatus = (typeof ScriptStatus)[keyof typeof ScriptStatus];
 
-/** What calls take for a `ScriptStatus`: what people see, or the server's own name. */
+/** A `ScriptStatus` as an argument: either its display name or its name in the API. */
 export type ScriptStatusName =
   | ScriptStatus
   | 'unknown'
@@ -207,448 +207,490 @@ export type ScriptStatusName =
   | 'failed_applying_netconf';
 
 /**
- * How MAAS divides the disks by itself.
+ * A built-in MAAS storage layout.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const StorageLayout = {
-  /** One partition for everything. */
+  /** A single root partition on the boot disk. */
   Flat: 'flat',
-  /** One logical volume for everything. */
+  /** A single LVM logical volume for the root filesystem. */
   Lvm: 'lvm',
-  /** One partition behind a fast disk. */
+  /** A root partition that is cached by a fast disk through bcache. */
   Bcache: 'bcache',
-  /** VMware ESXi 6. */
+  /** The layout for VMware ESXi 6. */
   Vmfs6: 'vmfs6',
-  /** VMware ESXi 7. */
+  /** The layout for VMware ESXi 7. */
   Vmfs7: 'vmfs7',
-  /** What a commissioning script reported. */
+  /** The custom layout that a commissioning script defined. */
   Custom: 'custom',
-  /** Not at all. */
+  /** No storage configuration. */
   Blank: 'blank',
 } as const;
 export type StorageLayout = (typeof StorageLayout)[keyof typeof StorageLayout];
 
-/** Beside type and address, what leads to the machines of a chassis. */
+/** Options for connecting to a chassis and enlisting its machines. */
 export interface AddChassisOptions {
-  /** The user who logs in. */
+  /** The username for the chassis. */
   username?: string | undefined;
-  /** The password of that. */
+  /** The password for the chassis. */
   password?: string | Secret | undefined;
-  /** Whether to commission the machines at once. */
+  /** Whether to commission the enlisted machines immediately. */
   accept_all?: boolean | undefined;
-  /** The rack controller that reaches it, by system id or name. */
+  /** The system ID or hostname of the rack controller that can reach the chassis. */
   rack_controller?: string | Pick<Controller, 'system_id'> | undefined;
-  /** The DNS domain of the machines, by name. */
+  /** The name of the DNS domain for the enlisted machines. */
   domain?: string | Pick<Domain, 'name'> | undefined;
-  /** Only machines whose names begin so. */
+  /** Enlists only machines whose names start with this prefix. */
   prefix_filter?: string | undefined;
-  /** How a SeaMicro chassis switches: `ipmi`, `restapi` or `restapi2`. */
+  /** The power control method for a SeaMicro chassis: `ipmi`, `restapi` or `restapi2`. */
   power_control?: string | undefined;
   /** The name of a Proxmox token. */
   token_name?: string | undefined;
-  /** The secret of that. */
+  /** The secret of the Proxmox API token. */
   token_secret?: string | Secret | undefined;
-  /** Whether to check Proxmox's certificate. */
+  /** Whether to verify the TLS certificate of Proxmox. */
   verify_ssl?: boolean | undefined;
-  /** The port, of VMware and Microsoft OCS. */
+  /** The port to connect to. VMware and Microsoft OCS only. */
   port?: number | undefined;
-  /** `http` or `https`, of VMware. */
+  /** The protocol to use: `http` or `https`. VMware only. */
   protocol?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which machine to allocate: the cheapest that satisfies everything. Nothing set: any Ready machine. */
+/**
+ * Constraints and options for allocating a machine. MAAS picks the lowest-cost Ready machine that satisfies all
+ * constraints. With no constraints, any Ready machine matches.
+ */
 export interface AllocateOptions {
-  /** The hostname, with or without domain. */
+  /** The hostname of the machine to allocate, with or without the domain. */
   hostname?: string;
-  /** One of these system ids. Without any, MAAS up to 3.7 may compose a virtual machine if nothing else fits. */
+  /**
+   * Only machines with one of these system IDs. If omitted, MAAS 3.7 and older may compose a VM when no machine
+   * matches.
+   */
   system_id?: Many<string | Pick<Machine, 'system_id'>>;
-  /** The architecture, e.g. `amd64` or `amd64/generic`. */
+  /** Only machines with one of these architectures, such as `amd64` or `amd64/generic`. */
   architecture?: Many<string>;
-  /** At least so many processor cores. */
+  /** Minimum number of CPU cores. */
   min_cpu?: number;
-  /** At least so much memory, in MiB. */
+  /** Minimum memory, in MiB. */
   min_memory_mib?: number;
-  /** At least so fast a processor, in MHz. */
+  /** Minimum CPU speed, in MHz. */
   min_cpu_speed_mhz?: number;
-  /** All of these tags. */
+  /** Only machines that have all of these tags. */
   tags?: Many<string>;
-  /** None of these tags. */
+  /** Excludes machines that have any of these tags. */
   not_tags?: Many<string>;
-  /** The availability zone, by name. */
+  /** Only machines in one of these availability zones. */
   zone?: Many<string | Pick<Zone, 'name'>>;
-  /** Not in these availability zones. */
+  /** Excludes machines in these availability zones. */
   not_zone?: Many<string | Pick<Zone, 'name'>>;
-  /** The resource pool, by name. */
+  /** Only machines in one of these resource pools. */
   pool?: Many<string | Pick<ResourcePool, 'name'>>;
-  /** Not in these resource pools. */
+  /** Excludes machines in these resource pools. */
   not_pool?: Many<string | Pick<ResourcePool, 'name'>>;
-  /** Disks like these; the first is the boot disk. */
+  /** Only machines with disks that satisfy these constraints. The first constraint is for the boot disk. */
   disk_constraints?: Many<DiskConstraint>;
-  /** Interfaces like these. */
+  /** Only machines with network interfaces that satisfy these constraints. */
   interface_constraints?: Many<InterfaceConstraint>;
-  /** The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`. */
+  /** Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to `disk_constraints`. */
   storage?: string;
-  /** The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz;nic1:fabric=lab`. */
+  /**
+   * Interface constraints in MAAS syntax, such as `nic0:space=dmz;nic1:fabric=lab`. An alternative to
+   * `interface_constraints`.
+   */
   interfaces?: string;
-  /** Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number. */
+  /**
+   * Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+   * `space:…`.
+   */
   subnets?: Many<string>;
-  /** Connected to none of these subnets. */
+  /** Excludes machines connected to any of these subnets. */
   not_subnets?: Many<string>;
-  /** Connected to one of these fabrics, by name. */
+  /** Only machines connected to a fabric with one of these names. */
   fabrics?: Many<string>;
-  /** Connected to none of these fabrics. */
+  /** Excludes machines connected to any of these fabrics. */
   not_fabrics?: Many<string>;
-  /** Connected to a fabric of one of these classes. */
+  /** Only machines connected to a fabric of one of these classes. */
   fabric_classes?: Many<string>;
-  /** Connected to no fabric of these classes. */
+  /** Excludes machines connected to a fabric of any of these classes. */
   not_fabric_classes?: Many<string>;
-  /** With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer. */
+  /**
+   * Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires version 3.0
+   * or later.
+   */
   devices?: Many<string>;
-  /** On this VM host, by name. Only versions up to 3.8 know it. */
+  /** Only machines on the VM host with this name. Supported up to version 3.8. */
   pod?: string;
-  /** Not on this VM host. Only versions up to 3.8 know it. */
+  /** Excludes machines on the VM host with this name. Supported up to version 3.8. */
   not_pod?: string;
-  /** On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it. */
+  /** Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8. */
   pod_type?: string;
-  /** On no VM host of this type. Only versions up to 3.8 know it. */
+  /** Excludes machines on VM hosts of this type. Supported up to version 3.8. */
   not_pod_type?: string;
   /**
-   * A name of the caller's choice by which the machine is found again (`MachineFilter.agent_name`), also if the
-   * answer to the allocation got lost.
+   * A label of your choice to record on the allocation. Use it with `MachineFilter.agent_name` to find the machine
+   * later, even if the allocation response is lost.
    */
   agent_name?: string;
   /** A comment for the event log. */
   comment?: string;
-  /** Whether to make a bridge on each interface. */
+  /** Whether to create a bridge on each configured interface. */
   bridge_all?: boolean;
-  /** `standard` or `ovs`. */
+  /** The bridge type: `standard` or `ovs`. */
   bridge_type?: string;
-  /** Whether the bridges run the spanning tree protocol. */
+  /** Whether to enable the Spanning Tree Protocol (STP) on the bridges. */
   bridge_stp?: boolean;
   /** The bridges' forward delay, in seconds. */
   bridge_fd?: number;
-  /** Whether to only say which machine it would be. */
+  /** Whether to return the matching machine without allocating it. */
   dry_run?: boolean;
-  /** Whether to name all devices that match, not only those of the machine. */
+  /** Whether to report the matching devices of all machines, not only those of the allocated machine. */
   verbose?: boolean;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to copy from one machine to others. */
+/** The configuration to copy from one machine to others. */
 export interface CloneOptions {
-  /** The network's configuration. */
+  /** Whether to copy the network configuration. */
   interfaces?: boolean | undefined;
-  /** The disks' configuration. */
+  /** Whether to copy the storage configuration. */
   storage?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How to commission a machine. */
+/** Options for commissioning a machine. */
 export interface CommissionOptions {
   /**
-   * Whether the call answers once commissioning and its tests are over. For a time limit of your own, call
+   * Whether to wait until commissioning and its tests have finished. To set your own timeout, call
    * `MachineHandle.waitTested` instead.
    */
   wait?: boolean | undefined;
-  /** Whether it stays on afterwards, with SSH open. */
+  /** Whether to leave the machine powered on afterwards, with SSH access. */
   enable_ssh?: boolean | undefined;
-  /** Whether to leave the power controller alone. */
+  /** Whether to skip BMC configuration. */
   skip_bmc_config?: boolean | undefined;
-  /** Whether to leave the network's configuration alone. */
+  /** Whether to keep the existing network configuration. */
   skip_networking?: boolean | undefined;
-  /** Whether to leave the disks' configuration alone. */
+  /** Whether to keep the existing storage configuration. */
   skip_storage?: boolean | undefined;
-  /** Names and tags of further commissioning scripts. */
+  /** The names or tags of additional commissioning scripts to run. */
   commissioning_scripts?: Many<string> | undefined;
-  /** Names and tags of the hardware tests after it; `none` for none. Default: those with the tag `commissioning`. */
+  /**
+   * The names or tags of the hardware tests to run after commissioning. Use `none` to skip testing. Default: the
+   * tests tagged `commissioning`.
+   */
   testing_scripts?: Many<string> | undefined;
-  /** What scripts take: `smartctl-validate_storage` is the parameter `storage` of one. */
+  /**
+   * Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter of the
+   * `smartctl-validate` script.
+   */
   parameters?: Record<string, string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which devices met the labelled constraints of an allocation. */
+/** The devices that matched the labelled constraints of an allocation. */
 export interface ConstraintMatches {
-  /** By the label of a storage constraint: numbers of block devices, or `partition:` and a number. */
+  /**
+   * The matching block device IDs, keyed by storage constraint label. A partition appears as `partition:` followed
+   * by its ID.
+   */
   storage: Record<string, unknown[]>;
-  /** By the label of an interface constraint: numbers of interfaces. */
+  /** The matching interface IDs, keyed by interface constraint label. */
   interfaces: Record<string, number[]>;
 }
 
-/** Beside its architecture and MAC addresses, what a new machine has. */
+/** Optional settings for a new machine. */
 export interface CreateMachine {
-  /** The name, with or without domain. Default: one that MAAS invents. */
+  /** The hostname, with or without the domain. Default: a name generated by MAAS. */
   hostname?: string | undefined;
-  /** The DNS domain, by name. */
+  /** The name of the DNS domain. */
   domain?: string | Pick<Domain, 'name'> | undefined;
-  /** Free text. */
+  /** A description of the machine. */
   description?: string | undefined;
-  /** The kind of hardware, if the architecture does not say it. Default `generic`. */
+  /** The subarchitecture, if `architecture` does not include one. Default: `generic`. */
   subarchitecture?: string | undefined;
-  /** The oldest kernel that it may run. */
+  /** The minimum kernel version that the machine may run. */
   min_hwe_kernel?: string | undefined;
-  /** How it is switched, e.g. `ipmi`, `redfish` or `manual`. */
+  /** The power driver, such as `ipmi`, `redfish` or `manual`. */
   power_type?: string | undefined;
-  /** The parameters of that. */
+  /** The parameters of the power driver, such as the BMC address and credentials. */
   power_parameters?: Record<string, unknown> | undefined;
-  /** Whether to take them unchecked. */
+  /** Whether to skip validation of the power parameters. */
   power_parameters_skip_check?: boolean | undefined;
-  /** Whether to commission it at once. Default true if an administrator adds it. */
+  /** Whether to commission the machine immediately. Default: true for admins. */
   commission?: boolean | undefined;
-  /** Whether it runs already and is only to be known. Needs version 3.1 or newer. */
+  /** Whether to register a machine that is already running an OS as Deployed. Requires version 3.1 or later. */
   deployed?: boolean | undefined;
-  /** Whether it is a data processing unit. Needs version 3.7 or newer. */
+  /** Whether the machine is a data processing unit (DPU). Requires version 3.7 or later. */
   is_dpu?: boolean | undefined;
-  /** Whether SSH stays open after commissioning. */
+  /** Whether to allow SSH access after commissioning. */
   enable_ssh?: boolean | undefined;
-  /** Whether commissioning leaves the power controller alone. */
+  /** Whether commissioning skips BMC configuration. */
   skip_bmc_config?: boolean | undefined;
-  /** Whether commissioning leaves the network's configuration alone. */
+  /** Whether commissioning keeps the existing network configuration. */
   skip_networking?: boolean | undefined;
-  /** Whether commissioning leaves the disks' configuration alone. */
+  /** Whether commissioning keeps the existing storage configuration. */
   skip_storage?: boolean | undefined;
-  /** Names and tags of further commissioning scripts. */
+  /** The names or tags of additional commissioning scripts to run. */
   commissioning_scripts?: Many<string> | undefined;
-  /** Names and tags of the hardware tests after it; `none` for none. */
+  /** The names or tags of the hardware tests to run after commissioning. Use `none` to skip testing. */
   testing_scripts?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The default gateways of a machine. */
 export interface DefaultGateways {
-  /** For IPv4. */
+  /** The default IPv4 gateway. */
   ipv4: Gateway;
-  /** For IPv6. */
+  /** The default IPv6 gateway. */
   ipv6: Gateway;
 }
 
-/** Which machines may be taken, and how. */
+/** Options for choosing machines and deploying them. */
 export interface DeployAny {
-  /** The machines to choose from; those among them that are Ready are tried, the smallest first. */
+  /** A filter for the candidate machines. Ready machines that match are tried, smallest first. */
   machines: MachineFilter;
   /**
-   * How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine,
-   * `palette-maas.operation`, tells them from those of other calls with the same name.
+   * The deployment options for each machine. If you set `agent_name`, you can list the machines by that name. The
+   * `palette-maas.operation` workload annotation distinguishes them from machines that other calls deployed under
+   * the same name.
    */
   deployment: DeployOptions;
-  /** So many machines are tried at most. Default: two more than are wanted. */
+  /** Maximum number of machines to try. Default: the requested count plus two. */
   attempts?: number | undefined;
-  /** What becomes of those that fail. */
+  /** What to do with a machine whose deployment fails. */
   after_failure?: AfterFailure | undefined;
-  /** So many machines are deployed at the same time at most. Default: all that are wanted. */
+  /** Maximum number of concurrent deployments. Default: the requested count. */
   at_once?: number | undefined;
   /**
-   * The longest wait for machines to become free, in milliseconds; 0 waits for none. Default: the `timeoutMs` of the
-   * call if it has one, else 0.
+   * Maximum time to wait for matching machines to become Ready, in milliseconds. 0 means do not wait. Default: the
+   * call's `timeoutMs` if set, otherwise 0.
    */
   free_timeout_ms?: number | undefined;
-  /** @deprecated It counts seconds; `free_timeout_ms` says what it counts. */
+  /** @deprecated This value is in seconds. Use `free_timeout_ms`, which is in milliseconds. */
   free_timeout?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Whether one machine can be deployed. */
+/** The result of checking whether a machine can be deployed. */
 export interface DeployCheck {
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The machine's name. */
+  /** The hostname of the machine. */
   hostname: string;
-  /** Whether nothing stands in the way for certain. */
+  /** Whether the check found no fatal problem. */
   deployable: boolean;
-  /** What does, and what may. */
+  /** All problems that were found, both fatal and non-fatal. */
   problems: DeployProblem[];
   /**
-   * The disks whose beginning the deployment clears: all that MAAS knows, with and without partitions. None if it
-   * runs from memory.
+   * The disks that the deployment wipes the start of: every disk that MAAS knows, partitioned or not. Empty for an
+   * ephemeral deployment.
    */
   wiped_disks: string[];
 }
 
-/** How to deploy a machine. Nothing set: the server's default operating system. */
+/** Options for deploying a machine. With no options set, MAAS deploys its default operating system. */
 export interface DeployOptions {
-  /** The release: `jammy`, `ubuntu/jammy`, or `custom/name` for an uploaded image. */
+  /** The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image. */
   distro_series?: string | undefined;
-  /** The kernel, e.g. `ga-22.04`. */
+  /** The kernel to deploy, such as `ga-22.04`. */
   hwe_kernel?: string | undefined;
-  /** What cloud-init gets: plain text or bytes. */
+  /** The cloud-init user data, as plain text or bytes. */
   user_data?: string | Uint8Array | undefined;
-  /** The same if it is in base64 already. */
+  /** The cloud-init user data, already base64-encoded. An alternative to `user_data`. */
   user_data_base64?: string | Secret | undefined;
-  /** A name of the caller's choice by which the machine is found again, if it is not allocated yet. */
+  /** A label of your choice for finding the machine later. Used only if the machine is not yet allocated. */
   agent_name?: string | undefined;
   /** A comment for the event log. */
   comment?: string | undefined;
-  /** Whether to make a bridge on each interface. */
+  /** Whether to create a bridge on each configured interface. */
   bridge_all?: boolean | undefined;
-  /** `standard` or `ovs`. */
+  /** The bridge type: `standard` or `ovs`. */
   bridge_type?: string | undefined;
-  /** Whether the bridges run the spanning tree protocol. */
+  /** Whether to enable the Spanning Tree Protocol (STP) on the bridges. */
   bridge_stp?: boolean | undefined;
   /** The bridges' forward delay, in seconds. */
   bridge_fd?: number | undefined;
-  /** Whether to run from memory and leave the disks alone. */
+  /** Whether to deploy the OS in memory without touching the disks. */
   ephemeral?: boolean | undefined;
   /**
-   * Disks, by name, whose content stays. Their entries are deleted from MAAS, which then leaves them alone;
-   * commissioning or hardware sync brings the entries back. The machine must be Ready. Needs an administrator.
+   * The names of disks whose data to preserve. They are removed from the machine's record in MAAS so that deployment
+   * does not wipe them. Commissioning or hardware sync adds them again. The machine must be Ready. Requires admin
+   * permissions.
    */
   keep_disks?: Many<string | Pick<BlockDevice, 'id'>> | undefined;
   /**
-   * Whether `MachineHandle.deploy` answers once the machine is Deployed. For a time limit of your own, call
+   * Whether `MachineHandle.deploy` waits until the machine is Deployed. To set your own timeout, call
    * `MachineHandle.waitDeployed` instead.
    */
   wait?: boolean | undefined;
-  /** Whether to make it a rack controller. MAAS refuses that by now. Only versions up to 3.8 know it. */
+  /**
+   * Whether to install a rack controller on the machine. Current MAAS versions reject this option. Supported up to
+   * version 3.8.
+   */
   install_rackd?: boolean | undefined;
-  /** Whether to make it a KVM host. Needs an administrator. Only versions up to 3.8 know it. */
+  /** Whether to set up the machine as a KVM host. Requires admin permissions. Supported up to version 3.8. */
   install_kvm?: boolean | undefined;
-  /** Whether to make it an LXD host. Needs an administrator. Only versions 3.0 to 3.8 know it. */
+  /** Whether to set up the machine as an LXD VM host. Requires admin permissions. Supported in versions 3.0 to 3.8. */
   register_vmhost?: boolean | undefined;
-  /** Whether hardware changes are reported while it is deployed. Needs version 3.2 or newer. */
+  /** Whether the deployed machine periodically reports hardware changes to MAAS. Requires version 3.2 or later. */
   enable_hw_sync?: boolean | undefined;
-  /** Whether a kernel crash is dumped. Needs version 3.6 or newer. */
+  /** Whether kernel crash dumps are enabled. Requires version 3.6 or later. */
   enable_kernel_crash_dump?: boolean | undefined;
   /** Whether an ESXi host is registered with vCenter. */
   vcenter_registration?: boolean | undefined;
   /** The licence key of a Windows image. */
   license_key?: string | Secret | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What stands in the way of a deployment. */
+/** A problem that prevents, or may prevent, a deployment. */
 export interface DeployProblem {
   /**
-   * What it is: `status`, `locked`, `owner`, `power`, `root_filesystem`, `storage`, `network`, `addresses`, `image`,
-   * `kernel`, `tests`, `right`, `reserved`, `user_data` or `unreadable`.
+   * The problem category: `status`, `locked`, `owner`, `power`, `root_filesystem`, `storage`, `network`,
+   * `addresses`, `image`, `kernel`, `tests`, `right`, `reserved`, `user_data` or `unreadable`.
    */
   code: string;
-  /** The same in words, with what to do. */
+  /** A description of the problem and how to fix it. */
   message: string;
-  /** Whether the deployment fails for certain; else it may. */
+  /** Whether the problem is certain to make the deployment fail. If false, the deployment might still succeed. */
   fatal: boolean;
 }
 
-/** A deployment that succeeded, perhaps not with the first machine. */
+/** The result of deploying one machine, including any earlier attempts that failed. */
 export interface Deployment {
-  /** The machine that is Deployed. */
+  /** The machine that was deployed. */
   machine: Machine;
-  /** The machines that failed before it, and why. */
+  /** A diagnosis of each machine that failed before this one succeeded. */
   failed: Diagnosis[];
-  /** The machines that were free and could not be deployed, and why. Nothing was done with them. */
+  /**
+   * The Ready machines that were skipped because they failed the pre-deployment check, with the reasons. They were
+   * not changed.
+   */
   skipped: DeployCheck[];
 }
 
-/** Machines that were deployed by one call. */
+/** The result of deploying several machines in one call. */
 export interface Deployments {
-  /** The machines that are Deployed. */
+  /** The machines that were deployed. */
   machines: Machine[];
-  /** The machines that failed, and why. Others took their places. */
+  /** A diagnosis of each machine that failed and was replaced by another. */
   failed: Diagnosis[];
-  /** The machines that were free and could not be deployed, and why. Nothing was done with them. */
+  /**
+   * The Ready machines that were skipped because they failed the pre-deployment check, with the reasons. They were
+   * not changed.
+   */
   skipped: DeployCheck[];
 }
 
-/** Why a machine is in the state that it is in, as far as the server tells. */
+/** The information that MAAS has about why a machine is in its current status. */
 export interface Diagnosis {
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The machine's name. */
+  /** The hostname of the machine. */
   hostname: string;
-  /** Its status, as the server shows it. */
+  /** The display name of the machine's status. */
   status_name: string;
-  /** The server's own words, or the end of the installer's log where these only refer to it; empty if there are none. */
+  /**
+   * The failure message from MAAS, or empty if there is none. If the message only points to the installation log,
+   * this is the end of that log.
+   */
   reason: string;
-  /** The scripts that failed last. */
+  /** The scripts that failed in the most recent run. */
   failed_scripts: FailedScript[];
-  /** The latest events, the newest first. */
+  /** The machine's most recent events, newest first. */
   events: Event[];
 }
 
 /**
- * A machine that is to be there. It is found by one of its MAC addresses, by its power controller, or by its
- * serial number. Machines that share a power controller, such as virtual machines and blades, are told apart by
- * the parameter that names them there, e.g. `power_id`.
+ * A machine that should exist in MAAS.
  *
- * MAC addresses that MAAS does not know mean another machine, unless the host name, or the name behind the power
- * controller, says that it is the same one with a new network card.
+ * An existing machine is matched by MAC address, BMC address or serial number. Machines that share a BMC, such as
+ * VMs and blades, are distinguished by a power parameter such as `power_id`.
  *
- * An address of a power controller may be written in any way: IPv6 in capitals or in brackets, a name in capitals,
- * a URL as for Redfish. A name and an IP address are not compared.
+ * If MAAS knows none of the MAC addresses, the machine counts as a different one. The exception is when the
+ * hostname or that power parameter matches, which indicates a replaced NIC.
+ *
+ * BMC addresses are normalized before comparison, so case, IPv6 brackets and Redfish URLs do not matter. A DNS
+ * name is never matched with an IP address.
  */
 export interface EnsureMachine {
-  /** The architecture, e.g. `amd64`. */
+  /** The architecture, such as `amd64`. */
   architecture: string;
-  /** The MAC addresses of its cards. With the power type `ipmi` there need not be any: commissioning finds them. */
+  /**
+   * The MAC addresses of the machine's NICs. Optional with the `ipmi` power type, because commissioning discovers
+   * them.
+   */
   mac_addresses?: Many<string> | undefined;
-  /** The serial number that the firmware tells. */
+  /** The system serial number reported by the firmware. */
   serial?: string | undefined;
-  /** How it is switched, e.g. `ipmi`. */
+  /** The power driver, such as `ipmi`. */
   power_type?: string | undefined;
-  /** The parameters of that. */
+  /** The parameters of the power driver, such as the BMC address and credentials. */
   power_parameters?: Record<string, unknown> | undefined;
   /**
-   * The name, with or without domain. Default: one that MAAS invents; without MAC addresses one that is made of the
-   * power controller's address, e.g. `bmc-10-0-0-9`.
+   * The hostname, with or without the domain. Default: a name generated by MAAS or, if there are no MAC addresses, a
+   * name derived from the BMC address, such as `bmc-10-0-0-9`.
    */
   hostname?: string | undefined;
-  /** The DNS domain, by name. */
+  /** The name of the DNS domain. */
   domain?: string | Pick<Domain, 'name'> | undefined;
-  /** Free text. */
+  /** A description of the machine. */
   description?: string | undefined;
-  /** Names and tags of further commissioning scripts. */
+  /** The names or tags of additional commissioning scripts to run. */
   commissioning_scripts?: Many<string> | undefined;
-  /** Names and tags of the hardware tests; `none` for none. */
+  /** The names or tags of the hardware tests to run. Use `none` to skip testing. */
   testing_scripts?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A script that failed on a machine. */
 export interface FailedScript {
-  /** The name. */
+  /** The name of the script. */
   name: string;
-  /** How it ended. */
+  /** The final status of the script. */
   status: ScriptStatus;
-  /** The exit status. */
+  /** The exit status of the script. */
   exit_status: number | null;
-  /** The end of what it wrote. */
+  /** The last part of the script's output. */
   output: string;
 }
 
-/** A default gateway. */
+/** A machine's default gateway for one IP version. */
 export interface Gateway {
-  /** Its address. */
+  /** The IP address of the gateway. */
   gateway_ip: string | null;
-  /** The number of the link that leads to it, if one was chosen. */
+  /** The ID of the subnet link that provides the gateway, if one was selected. */
   link_id: number | null;
 }
 
-/** What the firmware says about the hardware; `Unknown` where it says nothing. */
+/** Hardware details reported by the firmware. A value that the firmware does not report is `Unknown`. */
 export interface HardwareInfo {
-  /** The maker of the system. */
+  /** The system vendor. */
   system_vendor: string;
   /** The system's product name. */
   system_product: string;
-  /** The system's family. */
+  /** The system's product family. */
   system_family: string;
   /** The system's version. */
   system_version: string;
-  /** The system's stock-keeping unit. */
+  /** The system's SKU. */
   system_sku: string;
   /** The system's serial number. */
   system_serial: string;
-  /** The processor's model. */
+  /** The CPU model. */
   cpu_model: string;
-  /** The maker of the mainboard. */
+  /** The mainboard vendor. */
   mainboard_vendor: string;
   /** The mainboard's product name. */
   mainboard_product: string;
@@ -656,13 +698,13 @@ export interface HardwareInfo {
   mainboard_serial: string;
   /** The mainboard's version. */
   mainboard_version: string;
-  /** The maker of the firmware. */
+  /** The firmware vendor. */
   mainboard_firmware_vendor: string;
-  /** The firmware's date. */
+  /** The firmware release date. */
   mainboard_firmware_date: string;
   /** The firmware's version. */
   mainboard_firmware_version: string;
-  /** The maker of the chassis. */
+  /** The chassis vendor. */
   chassis_vendor: string;
   /** The chassis' type. */
   chassis_type: string;
@@ -672,393 +714,403 @@ export interface HardwareInfo {
   chassis_version: string;
 }
 
-/** Memory pages of one size. */
+/** The huge pages of one page size on a NUMA node. */
 export interface HugePages {
-  /** How much memory, in bytes. */
+  /** The total memory in huge pages of this size, in bytes. */
   total: number;
   /** The size of a page, in bytes. */
   page_size: number;
 }
 
 /**
- * A machine.
+ * A machine in MAAS, with its status, hardware, storage and network configuration.
  *
- * Where the server sends `null` or nothing, text is empty, lists are empty and numbers are 0; a field that may
- * have no value says so by its type.
+ * This is a snapshot from the time of the request. To act on the machine, use `MachineHandle`. If MAAS omits a
+ * field or sends `null`, strings and lists are empty, numbers are 0, and optional fields are `null`.
  */
 export interface Machine {
-  /** The key: six characters that never change. */
+  /** The system ID: a permanent six-character identifier. */
   system_id: string;
-  /** The name without domain. */
+  /** The hostname, without the domain. */
   hostname: string;
-  /** The name with domain. */
+  /** The fully qualified domain name. */
   fqdn: string;
-  /** Free text. */
+  /** A description of the machine. */
   description: string;
-  /** The DNS domain. */
+  /** The DNS domain of the machine. */
   domain: Domain;
-  /** The UUID that the firmware tells. */
+  /** The hardware UUID reported by the firmware. */
   hardware_uuid: string | null;
-  /** What the firmware says about the hardware. */
+  /** Hardware details reported by the firmware, such as vendor, model and serial number. */
   hardware_info: HardwareInfo;
-  /** The status. */
+  /** The lifecycle status, such as Ready or Deployed. */
   status: NodeStatus;
-  /** The status as the server shows it. */
+  /** The display name of the status. */
   status_name: string;
-  /** The type of the latest event. */
+  /** The type of the machine's most recent event. */
   status_action: string | null;
-  /** What the latest event says. */
+  /** The message of the machine's most recent event. */
   status_message: string | null;
-  /** Why the machine is broken. */
+  /** The reason why the machine is marked as Broken. */
   error_description: string;
   /** The user to whom the machine is allocated. */
   owner: string | null;
-  /** The same as `workload_annotations`, under its older name. */
+  /** The older name for `workload_annotations`. Has the same content. */
   owner_data: Record<string, string>;
-  /** Notes of the owner. They last until the machine is Ready again. */
+  /** Key-value annotations set by the owner. MAAS clears them when the machine returns to Ready. */
   workload_annotations: Record<string, string>;
-  /** Whether it is protected from being released, deleted or switched. */
+  /** Whether the machine is locked, which prevents release, deletion and power changes. */
   locked: boolean;
-  /** The availability zone. */
+  /** The availability zone of the machine. */
   zone: Zone;
-  /** The resource pool; nodes that are not machines have none. */
+  /** The resource pool. Not set for devices and controllers. */
   pool: ResourcePool;
-  /** Tags. */
+  /** The tags of the machine. */
   tag_names: string[];
-  /** The architecture, e.g. `amd64/generic`. */
+  /** The architecture, such as `amd64/generic`. */
   architecture: string;
-  /** Processor cores. */
+  /** The number of CPU cores. */
   cpu_count: number;
-  /** The processor's speed, in MHz; 0 if unknown. */
+  /** The CPU speed, in MHz, or 0 if unknown. */
   cpu_speed: number;
-  /** Memory, in MiB. */
+  /** The amount of memory, in MiB. */
   memory: number;
-  /** Swap space, in bytes; `null` for the default. */
+  /** The swap size, in bytes. `null` means the default size. */
   swap_size: number | null;
-  /** All disks, in MB (10⁶ bytes). */
+  /** The total size of all disks, in MB (10⁶ bytes). */
   storage: number;
-  /** NUMA nodes. */
+  /** The NUMA nodes of the machine. */
   numanode_set: NumaNode[];
-  /** How it is switched, e.g. `ipmi`, `redfish`, `virsh`, `manual`; empty if not configured. */
+  /** The power driver, such as `ipmi`, `redfish`, `virsh` or `manual`. Empty if power control is not configured. */
   power_type: string;
-  /** Whether it is on. */
+  /** The power state of the machine. */
   power_state: PowerState;
-  /** `pxe`, `uefi`, … */
+  /** The firmware boot method, such as `pxe` or `uefi`. */
   bios_boot_method: string | null;
-  /** Whether it boots from the network next time. */
+  /** Whether the machine will boot from the network on its next start. */
   netboot: boolean;
-  /** The operating system, e.g. `ubuntu`; empty until it is deployed. */
+  /** The operating system, such as `ubuntu`. Empty until the machine is deployed. */
   osystem: string;
-  /** The release, e.g. `jammy`; empty until it is deployed. */
+  /** The OS release, such as `jammy`. Empty until the machine is deployed. */
   distro_series: string;
-  /** The kernel, e.g. `ga-22.04`. */
+  /** The kernel that the machine is deployed with, such as `ga-22.04`. */
   hwe_kernel: string | null;
-  /** The oldest kernel that it may run. */
+  /** The minimum kernel version that the machine may run. */
   min_hwe_kernel: string | null;
-  /** Whether it runs from memory. */
+  /** Whether the OS is deployed in memory instead of on disk. */
   ephemeral_deploy: boolean;
-  /** Whether a kernel crash is dumped. */
+  /** Whether kernel crash dumps are enabled. */
   enable_kernel_crash_dump: boolean;
-  /** Whether hardware changes are reported while it is deployed. */
+  /** Whether the deployed machine periodically reports hardware changes to MAAS. */
   enable_hw_sync: boolean;
-  /** When hardware changes were last reported. */
+  /** When the last hardware sync happened. */
   last_sync: string | null;
-  /** When hardware changes are to be reported next. */
+  /** When the next hardware sync is due. */
   next_sync: string | null;
-  /** The time between reports, in seconds. */
+  /** The interval between hardware syncs, in seconds. */
   sync_interval: number | null;
-  /** Its addresses. */
+  /** The IP addresses of the machine. */
   ip_addresses: string[];
-  /** The time to live of its DNS records, in seconds; `null` for the domain's. */
+  /** The TTL of the machine's DNS records, in seconds. `null` means the domain's TTL. */
   address_ttl: number | null;
-  /** Network interfaces. */
+  /** The network interfaces of the machine. */
   interface_set: Interface[];
-  /** The interface that it boots from. */
+  /** The interface that the machine network-boots from. */
   boot_interface: Interface | null;
-  /** Default gateways. */
+  /** The default IPv4 and IPv6 gateways. */
   default_gateways: DefaultGateways;
-  /** Whether IPv4 is off when deployed. */
+  /** Whether IPv4 is disabled on the deployed machine. */
   disable_ipv4: boolean;
-  /** The disk that it boots from. */
+  /** The disk that the machine boots from. */
   boot_disk: BlockDevice | null;
-  /** All block devices. */
+  /** All block devices, both physical and virtual. */
   blockdevice_set: BlockDevice[];
-  /** The disks among them. */
+  /** The physical disks. */
   physicalblockdevice_set: BlockDevice[];
-  /** Those among them that are made of others. */
+  /** The virtual block devices, such as logical volumes, RAIDs and bcaches. */
   virtualblockdevice_set: BlockDevice[];
-  /** iSCSI devices; only before MAAS 3.0. */
+  /** The iSCSI block devices. Only reported before MAAS 3.0. */
   iscsiblockdevice_set: BlockDevice[];
   /** LVM volume groups. */
   volume_groups: VolumeGroup[];
   /** Software RAIDs. */
   raids: Raid[];
-  /** Bcaches. */
+  /** The bcache devices. */
   bcaches: Bcache[];
-  /** The fast devices of bcaches. */
+  /** The bcache cache sets. */
   cache_sets: CacheSet[];
-  /** Filesystems that need no device, e.g. `tmpfs`. */
+  /** Filesystems without a backing device, such as `tmpfs`. */
   special_filesystems: Filesystem[];
-  /** The latest commissioning. */
+  /** The ID of the most recent commissioning script set. */
   current_commissioning_result_id: number | null;
-  /** The latest installation. */
+  /** The ID of the most recent installation script set. */
   current_installation_result_id: number | null;
-  /** The latest hardware tests. */
+  /** The ID of the most recent hardware test script set. */
   current_testing_result_id: number | null;
-  /** How commissioning ended. */
+  /** The status of the commissioning scripts. */
   commissioning_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `commissioning_status`. */
   commissioning_status_name: string;
-  /** How the hardware tests ended. */
+  /** The overall status of the hardware tests. */
   testing_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `testing_status`. */
   testing_status_name: string;
-  /** How the processor's tests ended. */
+  /** The status of the CPU tests. */
   cpu_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `cpu_test_status`. */
   cpu_test_status_name: string;
-  /** How the memory's tests ended. */
+  /** The status of the memory tests. */
   memory_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `memory_test_status`. */
   memory_test_status_name: string;
-  /** How the network's tests ended. */
+  /** The status of the network tests. */
   network_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `network_test_status`. */
   network_test_status_name: string;
-  /** How the disks' tests ended. */
+  /** The status of the storage tests. */
   storage_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `storage_test_status`. */
   storage_test_status_name: string;
-  /** How the interfaces' tests ended. */
+  /** The status of the network interface tests. */
   interface_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `interface_test_status`. */
   interface_test_status_name: string;
-  /** How all other tests ended. */
+  /** The status of the tests that are in no other category. */
   other_test_status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `other_test_status`. */
   other_test_status_name: string;
-  /** Which devices met the constraints; only in the answer to an allocation. */
+  /** The devices that matched the allocation constraints. Set only in an allocation response. */
   constraints_by_type: ConstraintMatches | null;
-  /** What kind of node it is; 0 is a machine. */
+  /** The node type. 0 is a machine. */
   node_type: number;
-  /** The same as the server shows it. */
+  /** The display name of `node_type`. */
   node_type_name: string;
-  /** Whether it is a data processing unit. */
+  /** Whether the machine is a data processing unit (DPU). */
   is_dpu: boolean;
-  /** The node that it is a part of. */
+  /** The parent node, if any. */
   parent: Reference | null;
-  /** The VM host on which it runs. */
+  /** The VM host that runs the machine, if it is a VM. */
   pod: Reference | null;
-  /** The number of its virtual machine. */
+  /** The ID of the virtual machine, if the machine is a VM. */
   virtualmachine_id: number | null;
-  /** The version of MAAS that runs on it, if it is a controller. */
+  /** The MAAS version, if the node is a controller. */
   version: string | null;
-  /** What runs on it, if it is a rack controller. */
+  /** The services and their status, if the node is a rack controller. */
   service_set: Service[];
-  /** Whether a call that changes it found it as asked, so that nothing was done. */
+  /** `true` if the call that returned this machine changed nothing because it was already in the requested state. */
   unchanged: boolean;
-  /** Its path on the server. */
+  /** The API path of the machine. */
   resource_uri: string;
-  /** The same as `memory`. It is not enumerable. */
+  /** Alias of `memory`. This property is not enumerable. */
   readonly memory_mib: number;
-  /** The same as `interface_set`. It is not enumerable. */
+  /** Alias of `interface_set`. This property is not enumerable. */
   readonly interfaces: Interface[];
-  /** The same as `blockdevice_set`. It is not enumerable. */
+  /** Alias of `blockdevice_set`. This property is not enumerable. */
   readonly block_devices: BlockDevice[];
 }
 
-/** Something that happened to a machine. */
+/** A change to a machine, as reported by a watch. */
 export interface MachineChange {
-  /** What happened. */
+  /** The kind of change. */
   kind: ChangeKind;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** Its host name, as it was last. */
+  /** The last known hostname of the machine. */
   hostname: string;
-  /** The machine as it is now; `null` if it was removed. */
+  /** The current state of the machine, or `null` if it was removed. */
   machine: Machine | null;
 }
 
 /**
- * Which machines to list. All conditions must hold; several values of one condition are alternatives, except tags,
- * which must all be there. A machine of which the user may see nothing is left out.
+ * A filter for listing machines.
  *
- * An unknown zone, pool or tag is an error; an unknown hostname or system id is an empty list.
+ * A machine must match every field that you set. Several values in one field are alternatives, except for tags,
+ * which must all be present. Machines that you cannot see are omitted.
+ *
+ * An unknown zone, resource pool or tag is an error. An unknown hostname or system ID matches nothing.
  */
 export interface MachineFilter {
-  /** The name without domain, exact in case. */
+  /** Only machines with one of these hostnames, without the domain. Case-sensitive. */
   hostname?: Many<string>;
-  /** The system id. A request holds some 250 of them. */
+  /** Only machines with one of these system IDs. One request can hold about 250 IDs. */
   system_id?: Many<string | Pick<Machine, 'system_id'>>;
-  /** The MAC address of any interface. */
+  /** Only machines that have an interface with one of these MAC addresses. */
   mac_address?: Many<string>;
-  /** The availability zone, by name. */
+  /** Only machines in one of these availability zones. */
   zone?: Many<string | Pick<Zone, 'name'>>;
-  /** Not in these availability zones. */
+  /** Excludes machines in these availability zones. */
   not_zone?: Many<string | Pick<Zone, 'name'>>;
-  /** The resource pool, by name. */
+  /** Only machines in one of these resource pools. */
   pool?: Many<string | Pick<ResourcePool, 'name'>>;
-  /** Not in these resource pools. */
+  /** Excludes machines in these resource pools. */
   not_pool?: Many<string | Pick<ResourcePool, 'name'>>;
-  /** All of these tags. */
+  /** Only machines that have all of these tags. */
   tags?: Many<string>;
-  /** None of these tags. */
+  /** Excludes machines that have any of these tags. */
   not_tags?: Many<string>;
-  /** The status. */
+  /** Only machines with one of these statuses. */
   status?: Many<NodeStatusName>;
-  /** The owner's user name. Needs version 3.3 or newer. */
+  /** Only machines owned by one of these users. Requires version 3.3 or later. */
   owner?: Many<string>;
-  /** Whether it is on. Needs version 3.3 or newer. */
+  /** Only machines in one of these power states. Requires version 3.3 or later. */
   power_state?: Many<PowerState>;
-  /** The architecture, e.g. `amd64` or `amd64/generic`. */
+  /** Only machines with one of these architectures, such as `amd64` or `amd64/generic`. */
   architecture?: Many<string>;
-  /** The DNS domain, by name. */
+  /** Only machines in one of these DNS domains. */
   domain?: Many<string | Pick<Domain, 'name'>>;
-  /** The name that was given at allocation. It is forgotten as soon as a release begins. */
+  /**
+   * Only machines that were allocated with one of these agent names. MAAS clears the agent name as soon as a release
+   * starts.
+   */
   agent_name?: Many<string>;
-  /** None of these names. Needs version 3.3 or newer. */
+  /** Excludes machines with these hostnames. Requires version 3.3 or later. */
   not_hostname?: Many<string>;
-  /** None of these system ids. Needs version 3.3 or newer. */
+  /** Excludes machines with these system IDs. Requires version 3.3 or later. */
   not_system_id?: Many<string | Pick<Machine, 'system_id'>>;
-  /** None of these statuses. Needs version 3.3 or newer. */
+  /** Excludes machines with these statuses. Requires version 3.3 or later. */
   not_status?: Many<NodeStatusName>;
-  /** None of these owners. Needs version 3.3 or newer. */
+  /** Excludes machines owned by these users. Requires version 3.3 or later. */
   not_owner?: Many<string>;
-  /** Not in these DNS domains, by name. Needs version 3.3 or newer. */
+  /** Excludes machines in these DNS domains. Requires version 3.3 or later. */
   not_domain?: Many<string | Pick<Domain, 'name'>>;
-  /** None of these architectures. Needs version 3.3 or newer. */
+  /** Excludes machines with these architectures. Requires version 3.3 or later. */
   not_architecture?: Many<string>;
-  /** At least so many processor cores. */
+  /** Minimum number of CPU cores. */
   min_cpu?: number;
-  /** At least so much memory, in MiB. */
+  /** Minimum memory, in MiB. */
   min_memory_mib?: number;
-  /** Disks like these. */
+  /** Only machines with disks that satisfy these constraints. */
   disk_constraints?: Many<DiskConstraint>;
-  /** Interfaces like these. */
+  /** Only machines with network interfaces that satisfy these constraints. */
   interface_constraints?: Many<InterfaceConstraint>;
-  /** The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`. */
+  /** Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to `disk_constraints`. */
   storage?: string;
-  /** The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`. */
+  /** Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to `interface_constraints`. */
   interfaces?: string;
-  /** Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number. */
+  /**
+   * Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+   * `space:…`.
+   */
   subnets?: Many<string>;
-  /** Connected to none of these subnets. */
+  /** Excludes machines connected to any of these subnets. */
   not_subnets?: Many<string>;
   /**
-   * Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-   * number.
+   * Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+   * `fabric:…` or `id:…`.
    */
   vlans?: Many<string>;
-  /** Connected to none of these VLANs. */
+  /** Excludes machines connected to any of these VLANs. */
   not_vlans?: Many<string>;
-  /** Connected to one of these fabrics, by name. */
+  /** Only machines connected to a fabric with one of these names. */
   fabrics?: Many<string>;
-  /** Connected to none of these fabrics. */
+  /** Excludes machines connected to any of these fabrics. */
   not_fabrics?: Many<string>;
-  /** At least so fast a connection, in Mbit/s. */
+  /** Minimum link speed, in Mbit/s. */
   min_link_speed?: number;
-  /** With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer. */
+  /**
+   * Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires version 3.0
+   * or later.
+   */
   devices?: Many<string>;
-  /** On this VM host, by name. Only versions up to 3.8 know it. */
+  /** Only machines on the VM host with this name. Supported up to version 3.8. */
   pod?: string;
-  /** Not on this VM host. Only versions up to 3.8 know it. */
+  /** Excludes machines on the VM host with this name. Supported up to version 3.8. */
   not_pod?: string;
-  /** On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it. */
+  /** Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8. */
   pod_type?: string;
-  /** On no VM host of this type. Only versions up to 3.8 know it. */
+  /** Excludes machines on VM hosts of this type. Supported up to version 3.8. */
   not_pod_type?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a machine. Needs an administrator. */
+/** The fields to update on a machine. Requires admin permissions. */
 export interface MachineUpdate {
-  /** The name without domain. */
+  /** The hostname, without the domain. */
   hostname?: string | undefined;
-  /** The DNS domain, by name or number. */
+  /** The name or ID of the DNS domain. */
   domain?: string | Pick<Domain, 'name'> | undefined;
-  /** Free text. */
+  /** A description of the machine. */
   description?: string | null | undefined;
-  /** The availability zone, by name. */
+  /** The name of the availability zone. */
   zone?: string | Pick<Zone, 'name'> | undefined;
-  /** The resource pool, by name. */
+  /** The name of the resource pool. */
   pool?: string | Pick<ResourcePool, 'name'> | undefined;
-  /** The architecture, e.g. `amd64/generic`. */
+  /** The architecture, such as `amd64/generic`. */
   architecture?: string | undefined;
-  /** The oldest kernel that it may run. */
+  /** The minimum kernel version that the machine may run. */
   min_hwe_kernel?: string | null | undefined;
-  /** Swap space, in bytes; 0 for none. MAAS does not go back from it to the default. */
+  /** The swap size, in bytes, or 0 for no swap. Once set, MAAS cannot reset it to the default. */
   swap_size?: number | null | undefined;
-  /** How it is switched, e.g. `ipmi`. */
+  /** The power driver, such as `ipmi`. */
   power_type?: string | undefined;
-  /** The parameters of that. */
+  /** The parameters of the power driver, such as the BMC address and credentials. */
   power_parameters?: Record<string, unknown> | undefined;
-  /** Whether to take them unchecked. */
+  /** Whether to skip validation of the power parameters. */
   power_parameters_skip_check?: boolean | undefined;
-  /** Whether IPv4 is off when deployed. */
+  /** Whether IPv4 is disabled on the deployed machine. */
   disable_ipv4?: boolean | undefined;
-  /** Processor cores, where commissioning cannot tell them. */
+  /** The number of CPU cores, for machines where commissioning cannot detect it. */
   cpu_count?: number | undefined;
-  /** Memory, in MiB, where commissioning cannot tell it. */
+  /** The amount of memory, in MiB, for machines where commissioning cannot detect it. */
   memory_mib?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A NUMA node: processor cores and the memory next to them. */
+/** A NUMA node: a group of CPU cores and their local memory. */
 export interface NumaNode {
-  /** The number. */
+  /** The index of the NUMA node. */
   index: number;
-  /** The numbers of its cores. */
+  /** The indexes of the CPU cores in the NUMA node. */
   cores: number[];
-  /** Its memory, in MiB. */
+  /** The memory of the NUMA node, in MiB. */
   memory: number;
-  /** Its huge pages. */
+  /** The huge pages of the NUMA node. */
   hugepages_set: HugePages[];
 }
 
-/** What became of one machine among many. */
+/** The outcome of a bulk operation for one machine. */
 export interface Outcome {
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** Whether it was done. */
+  /** Whether the operation succeeded for this machine. */
   done: boolean;
-  /** The error's code; `null` if it was done. */
+  /** The error code, or `null` if the operation succeeded. */
   code: string | null;
-  /** What went wrong, in words. */
+  /** The error message, if the operation failed for this machine. */
   message: string | null;
-  /** Whether there was nothing to do: the machine to delete is not there. */
+  /** Whether nothing had to be done because the machine to delete did not exist. */
   unchanged: boolean;
 }
 
-/** How to switch a machine off. */
+/** Options for powering off a machine. */
 export interface PowerOffOptions {
-  /** `hard` (the default) or `soft`, which asks the operating system. */
+  /** How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. */
   stop_mode?: string | undefined;
   /** A comment for the event log. */
   comment?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How to switch a machine on. */
+/** Options for powering on a machine. */
 export interface PowerOnOptions {
-  /** What cloud-init gets if this deploys the machine: plain text or bytes. */
+  /** The cloud-init user data, as plain text or bytes. Used if powering on deploys the machine. */
   user_data?: string | Uint8Array | undefined;
-  /** The same if it is in base64 already. */
+  /** The cloud-init user data, already base64-encoded. An alternative to `user_data`. */
   user_data_base64?: string | Secret | undefined;
   /** A comment for the event log. */
   comment?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /**
- * How to release a machine.
+ * Options for releasing a machine.
  *
- * Where MAAS erases the disks of every released machine (its setting `enable_disk_erasing_on_release`), versions
- * from 3.5 on do it as the settings `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` say, and not
- * as these options do.
+ * If the `enable_disk_erasing_on_release` setting is on, MAAS 3.5 and newer ignore the erase options here. They
+ * use the `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` settings instead.
  */
 export interface ReleaseOptions {
   /** A comment for the event log. */
@@ -1066,161 +1118,165 @@ export interface ReleaseOptions {
   /** Whether to erase the disks before the machine is Ready again. */
   erase?: boolean | undefined;
   /**
-   * Whether to use the disks' own secure erasure where they have one; with `erase`. A region that erases the disks
-   * of every released machine does it in its own way (`disk_erase_with_secure_erase`,
-   * `disk_erase_with_quick_erase`).
+   * Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS erases disks on every
+   * release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` settings apply instead.
    */
   secure_erase?: boolean | undefined;
-  /** Whether to erase only the beginning and the end; with `erase`. */
+  /** Whether to erase only the start and end of each disk. Requires `erase`. */
   quick_erase?: boolean | undefined;
-  /** Whether to release a VM host with its machines. */
+  /** Whether to release the machine even if it is a VM host, together with its VMs. */
   force?: boolean | undefined;
-  /** Scripts to run before the release. Needs version 3.5 or newer. */
+  /** The release scripts to run before the machine becomes Ready. Requires version 3.5 or later. */
   scripts?: Many<string> | undefined;
   /**
-   * Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it is, call
+   * Whether to wait until the release has finished. To set a timeout or get progress updates, call
    * `MachineHandle.waitReleased` instead.
    */
   wait?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How a storage layout is to be. Sizes are in bytes. */
+/** Options for applying a storage layout. Sizes are in bytes. */
 export interface StorageLayoutOptions {
-  /** The size of `/boot`; 0 for none of its own. */
+  /** The size of the `/boot` partition, in bytes, or 0 for no separate partition. */
   boot_size?: number | undefined;
-  /** The size of the root partition. Default: all that is left. */
+  /** The size of the root partition, in bytes. Default: the remaining space. */
   root_size?: number | undefined;
-  /** The disk, by number. Default: the one that it boots from. */
+  /** The ID of the disk for the root partition. Default: the boot disk. */
   root_device?: number | Pick<BlockDevice, 'id'> | undefined;
-  /** The volume group's name, with `lvm`. Default `vgroot`. */
+  /** The volume group name for the `lvm` layout. Default: `vgroot`. */
   vg_name?: string | undefined;
-  /** The logical volume's name, with `lvm`. Default `lvroot`. */
+  /** The logical volume name for the `lvm` layout. Default: `lvroot`. */
   lv_name?: string | undefined;
-  /** The logical volume's size, with `lvm`. Default: all that is left. */
+  /** The logical volume size for the `lvm` layout, in bytes. Default: the remaining space. */
   lv_size?: number | undefined;
   /**
-   * The fast disk, by number, with `bcache`. MAAS up to 3.8 takes the smallest with the tag `ssd`, whatever this
-   * says.
+   * The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the smallest disk
+   * tagged `ssd`.
    */
   cache_device?: number | Pick<BlockDevice, 'id'> | undefined;
-  /** What the cache does with what is written, with `bcache`. */
+  /** The write policy for the `bcache` layout. */
   cache_mode?: CacheMode | undefined;
-  /** The size of the cache, with `bcache`. Default: the whole disk. */
+  /** The cache size for the `bcache` layout, in bytes. Default: the whole disk. */
   cache_size?: number | undefined;
-  /** Whether the cache is the whole disk rather than a partition, with `bcache`. */
+  /** Whether the `bcache` layout uses the whole cache disk instead of a partition. */
   cache_no_part?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How to test a machine's hardware. */
+/** Options for running hardware tests on a machine. */
 export interface TestOptions {
-  /**
-   * Whether the call answers once the tests are over. For a time limit of your own, call `MachineHandle.waitTested`
-   * instead.
-   */
+  /** Whether to wait until the tests have finished. To set your own timeout, call `MachineHandle.waitTested` instead. */
   wait?: boolean | undefined;
-  /** Whether it stays on afterwards, with SSH open. */
+  /** Whether to leave the machine powered on afterwards, with SSH access. */
   enable_ssh?: boolean | undefined;
-  /** Names and tags of the tests. Default: those with the tag `commissioning`. */
+  /** The names or tags of the tests to run. Default: the tests tagged `commissioning`. */
   testing_scripts?: Many<string> | undefined;
-  /** What scripts take: `smartctl-validate_storage` is the parameter `storage` of one. */
+  /**
+   * Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter of the
+   * `smartctl-validate` script.
+   */
   parameters?: Record<string, string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** One machine, by its system id. Nothing is sent until one of its calls is made. */
+/**
+ * Operates on one machine, identified by system ID or hostname.
+ *
+ * Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
+ * Creating the handle does not send a request.
+ */
 export class MachineHandle extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * The machine as it is now.
+   * Gets the current state of the machine.
    *
-   * @throws `NOT_FOUND` if there is none, `FORBIDDEN` if it is another user's.
+   * @throws `NOT_FOUND` if the machine does not exist. `FORBIDDEN` if it belongs to another user.
    */
   async get(call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.get', {}, {}, call);
   }
 
   /**
-   * Changes the machine. Needs an administrator.
+   * Updates the machine's settings. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` names the refused fields.
+   * @throws `BAD_REQUEST` if a field is invalid. The error names the field.
    */
   async update(options?: MachineUpdate & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.update', {}, options, call);
   }
 
   /**
-   * Removes the machine from MAAS. Answers whether there was one. Needs an administrator.
+   * Deletes the machine from MAAS. Returns whether it existed. Requires an administrator.
    *
-   * @throws `FORBIDDEN` if it is locked.
+   * @throws `FORBIDDEN` if the machine is locked.
    */
   async delete(call?: CallOptions): Promise<boolean> {
     return this._value('MachineHandle.delete', {}, {}, call);
   }
 
   /**
-   * Begins to find out what the machine has, and tests it; `MachineHandle.waitReady` waits for the end, and so does
-   * `wait`.
+   * Starts commissioning and hardware tests; use `MachineHandle.waitReady` or `wait` to wait for the result.
    *
-   * @throws `BAD_REQUEST` if its state forbids it or a script is unknown, `UNAVAILABLE` if the power controller
-   * cannot be reached. With `wait` also those of `MachineHandle.waitTested`.
+   * @throws `BAD_REQUEST` if the machine's status does not allow commissioning or a script is unknown. `UNAVAILABLE`
+   * if the BMC is unreachable. With `wait`, also the errors of `MachineHandle.waitTested`.
    */
   async commission(options?: CommissionOptions & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.commission', {}, options, call);
   }
 
   /**
-   * Begins to test the machine's hardware; `MachineHandle.waitTested` waits for the end, and so does `wait`.
+   * Starts hardware tests on the machine. To wait for the result, set `wait` or call `MachineHandle.waitTested`.
    *
-   * @throws `BAD_REQUEST` if its state forbids it, or a test is unknown or does not fit. With `wait` also those of
-   * `MachineHandle.waitTested`.
+   * @throws `BAD_REQUEST` if the machine's status does not allow testing, or a test is unknown or does not apply.
+   * With `wait`, also the errors of `MachineHandle.waitTested`.
    */
   async test(options?: TestOptions & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.test', {}, options, call);
   }
 
   /**
-   * Lets the machine pass although tests failed. Needs an administrator.
+   * Overrides failed hardware tests so that the machine can be used. Requires an administrator.
    *
-   * @throws `STATE_CONFLICT` if none did.
+   * @throws `STATE_CONFLICT` if no test has failed.
    */
   async overrideFailedTesting(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.override_failed_testing', {}, options, call);
   }
 
   /**
-   * Starts the machine from the network, for repairs over SSH. Needs an administrator.
+   * Boots the machine into rescue mode, an ephemeral environment that you can reach over SSH. Requires an
+   * administrator.
    *
-   * @throws `STATE_CONFLICT` if its state forbids it.
+   * @throws `STATE_CONFLICT` if the machine's status does not allow rescue mode.
    */
   async rescueMode(call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.rescue_mode', {}, {}, call);
   }
 
   /**
-   * Ends the rescue mode; the machine comes back to the state that it had. Needs an administrator.
+   * Exits rescue mode and returns the machine to its previous status. Requires an administrator.
    *
-   * @throws `STATE_CONFLICT` while something else is going on.
+   * @throws `STATE_CONFLICT` if another operation is in progress.
    */
   async exitRescueMode(call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.exit_rescue_mode', {}, {}, call);
   }
 
   /**
-   * Divides the machine's disks anew. What was configured is gone. Needs an administrator.
+   * Applies a storage layout, replacing the machine's existing storage configuration. Requires an administrator.
    *
-   * @throws `STATE_CONFLICT` if the machine is neither Ready nor Allocated, `BAD_REQUEST` if the layout does not fit
+   * @throws `STATE_CONFLICT` if the machine is neither Ready nor Allocated. `BAD_REQUEST` if the layout does not fit
    * its disks.
    */
   setStorageLayout(
@@ -1238,9 +1294,9 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Mounts a filesystem that needs no device, e.g. `tmpfs`. Needs the owner or an administrator.
+   * Mounts a special filesystem that has no backing device, such as `tmpfs`. Requires the owner or an administrator.
    *
-   * @throws `BAD_REQUEST` if something else is mounted there.
+   * @throws `BAD_REQUEST` if the mount point is already in use.
    */
   mountSpecial(given: ({ fstype: string; mount_point: string } & { mount_options?: string | undefined } & CallOptions)): Promise<Machine>;
   mountSpecial(
@@ -1259,16 +1315,16 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Unmounts a filesystem that needs no device. Needs the owner or an administrator.
+   * Unmounts a special filesystem, such as `tmpfs`. Requires the owner or an administrator.
    *
-   * @throws `BAD_REQUEST` if nothing like it is mounted there.
+   * @throws `BAD_REQUEST` if no special filesystem is mounted at this path.
    */
   async unmountSpecial(mount_point: string, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.unmount_special', { mount_point }, {}, call);
   }
 
   /**
-   * Lets MAAS choose the default gateways. Needs an administrator.
+   * Clears the machine's default gateways so that MAAS chooses them automatically. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1277,7 +1333,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Gives the machine the network and storage that commissioning would give it. Needs an administrator.
+   * Resets the machine's network and storage configuration to the commissioning defaults. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1286,7 +1342,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Gives the machine the network that commissioning would give it. Needs an administrator.
+   * Resets the machine's network configuration to the commissioning defaults. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1295,7 +1351,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Gives the machine the storage that commissioning would give it. Needs an administrator.
+   * Resets the machine's storage configuration to the commissioning defaults. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1304,7 +1360,8 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * What `lshw` and `lldp` reported, in BSON with these two fields.
+   * Gets the `lshw` and LLDP output for the machine. The result is a BSON document with the fields `lshw` and
+   * `lldp`.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1313,91 +1370,95 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * How the machine is being installed, in YAML. It holds credentials.
+   * Gets the curtin installer configuration, as YAML. The result contains credentials.
    *
-   * @throws `BAD_REQUEST` if it is not being deployed.
+   * @throws `BAD_REQUEST` if the machine is not being deployed.
    */
   async curtinConfig(call?: CallOptions): Promise<Secret> {
     return this._secret('MachineHandle.curtin_config', {}, {}, call);
   }
 
   /**
-   * The key with which the machine itself speaks to MAAS; `null` before it is deployed.
+   * Gets the token that the machine uses to authenticate to MAAS. Returns `null` before deployment.
    *
-   * @throws `FORBIDDEN` if it is another user's.
+   * @throws `FORBIDDEN` if the machine belongs to another user.
    */
   async token(call?: CallOptions): Promise<string | null> {
     return this._value('MachineHandle.token', {}, {}, call);
   }
 
   /**
-   * Begins to deploy the machine. A Ready one is allocated to the caller first.
+   * Starts deploying an operating system on the machine. A Ready machine is allocated to you first.
    *
-   * The answer is the machine as Deploying; `MachineHandle.waitDeployed` waits for the end, and so does `wait`.
-   * Unless it runs from memory, the beginning of every disk that MAAS knows is cleared, also of disks without
-   * partitions: `Machines.checkDeployment` names them, and `keep_disks` keeps what is on some.
+   * Returns while the machine is still Deploying. To wait for the result, set `wait` or call
+   * `MachineHandle.waitDeployed`.
    *
-   * @throws `STATE_CONFLICT` in any other state, `BAD_REQUEST` for an unknown release, `UNAVAILABLE` if the power
-   * controller cannot be reached or the addresses are used up: the machine then stays as it was or Allocated. With
-   * `keep_disks` also `INVALID_INPUT` for a disk that cannot be kept and `FORBIDDEN` to anybody but an
-   * administrator, both before anything is done. With `wait` also those of `MachineHandle.waitDeployed`.
+   * Unless the deployment is ephemeral, it wipes the start of every disk that MAAS knows, including unpartitioned
+   * disks. `Machines.checkDeployment` lists those disks, and `keep_disks` preserves the ones you name.
+   *
+   * @throws `STATE_CONFLICT` if the machine is neither Ready nor Allocated. `BAD_REQUEST` if the OS release is
+   * unknown. `UNAVAILABLE` if the BMC is unreachable or no IP addresses are free; the machine keeps its status or
+   * becomes Allocated. With `keep_disks`, `INVALID_INPUT` if a disk cannot be kept and `FORBIDDEN` if you are not an
+   * admin, both before anything changes. With `wait`, also the errors of `MachineHandle.waitDeployed`.
    */
   async deploy(options?: DeployOptions & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.deploy', {}, options, call);
   }
 
   /**
-   * Gives the machine back. One that is Ready or Releasing already is no error. Needs the owner or an administrator.
+   * Releases the machine, which returns it to the Ready state. Has no effect on a Ready or Releasing machine. You
+   * must be the owner or an admin.
    *
-   * The answer is the machine as Releasing; `MachineHandle.waitReleased` waits for the end, and so does `wait`.
+   * Returns while the machine is still Releasing. To wait for the result, set `wait` or call
+   * `MachineHandle.waitReleased`.
    *
-   * @throws `FORBIDDEN` if it is another user's or locked, `STATE_CONFLICT` in a state that forbids it. With `wait`
-   * also those of `MachineHandle.waitReleased`.
+   * @throws `FORBIDDEN` if the machine is locked or belongs to another user. `STATE_CONFLICT` if its status does not
+   * allow a release. With `wait`, also the errors of `MachineHandle.waitReleased`.
    */
   async release(options?: ReleaseOptions & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.release', {}, options, call);
   }
 
   /**
-   * Stops what is going on: commissioning, deploying, testing, erasing. The answer still shows the old state; a
-   * deployment that is stopped leaves the machine Allocated. Needs the owner or an administrator.
+   * Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the old
+   * status. An aborted deployment leaves the machine Allocated. Requires the owner or an administrator.
    *
-   * @throws `STATE_CONFLICT` if nothing is going on.
+   * @throws `STATE_CONFLICT` if no operation is in progress.
    */
   async abort(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.abort', {}, options, call);
   }
 
   /**
-   * Switches the machine on. An Allocated one is deployed by it. Needs the owner or an administrator.
+   * Powers on the machine. Powering on an Allocated machine deploys it. Requires the owner or an administrator.
    *
-   * @throws `STATE_CONFLICT` if it is not allocated.
+   * @throws `STATE_CONFLICT` if the machine is not allocated.
    */
   async powerOn(options?: PowerOnOptions & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.power_on', {}, options, call);
   }
 
   /**
-   * Switches the machine off. Nothing is answered if nothing was switched: MAAS cannot do it for this machine, as
-   * its power type is `manual`. Needs the owner or an administrator.
+   * Powers off the machine. Returns `null` if MAAS cannot control its power because the power type is `manual`.
+   * Requires the owner or an administrator.
    *
-   * @throws `FORBIDDEN` if it is locked, `UNAVAILABLE` if the power controller cannot be reached.
+   * @throws `FORBIDDEN` if the machine is locked. `UNAVAILABLE` if the BMC is unreachable.
    */
   async powerOff(options?: PowerOffOptions & CallOptions, call?: CallOptions): Promise<Machine | null> {
     return this._value('MachineHandle.power_off', {}, options, call);
   }
 
   /**
-   * Asks the power controller whether the machine is on.
+   * Queries the BMC for the machine's power state.
    *
-   * @throws `UNAVAILABLE` if the power controller cannot be reached.
+   * @throws `UNAVAILABLE` if the BMC is unreachable.
    */
   async queryPowerState(call?: CallOptions): Promise<PowerState> {
     return this._value('MachineHandle.query_power_state', {}, {}, call);
   }
 
   /**
-   * How the machine is switched, passwords included. Needs an administrator.
+   * Gets the machine's power parameters, including passwords. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1406,45 +1467,45 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Protects a Deployed or Deploying machine from being released, deleted or switched. Needs the owner or an
+   * Locks a Deployed or Deploying machine to prevent release, deletion and power changes. Requires the owner or an
    * administrator.
    *
-   * @throws `STATE_CONFLICT` in any other state.
+   * @throws `STATE_CONFLICT` if the machine has any other status.
    */
   async lock(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.lock', {}, options, call);
   }
 
   /**
-   * Ends the protection that `lock` gave: the machine can be released, deleted and switched again. Needs the owner
-   * or an administrator.
+   * Unlocks the machine to allow release, deletion and power changes again. Requires the owner or an administrator.
    *
-   * @throws `FORBIDDEN` if it is another user's.
+   * @throws `FORBIDDEN` if the machine belongs to another user.
    */
   async unlock(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.unlock', {}, options, call);
   }
 
   /**
-   * Marks the machine as broken and releases it. Only its owner may.
+   * Marks the machine as Broken and releases it. Only the machine's owner can do this.
    *
-   * @throws `FORBIDDEN` to anybody else, administrators included.
+   * @throws `FORBIDDEN` if you are not the owner, even if you are an admin.
    */
   async markBroken(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.mark_broken', {}, options, call);
   }
 
   /**
-   * Marks a broken machine as Ready. Needs an administrator.
+   * Marks a Broken machine as fixed, which makes it Ready. Requires an administrator.
    *
-   * @throws `STATE_CONFLICT` if it is neither broken nor Ready.
+   * @throws `STATE_CONFLICT` if the machine is neither Broken nor Ready.
    */
   async markFixed(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.mark_fixed', {}, options, call);
   }
 
   /**
-   * Sets notes under the older name of `MachineHandle.setWorkloadAnnotations`. Needs the owner or an administrator.
+   * Sets workload annotations through the older API name. See `MachineHandle.setWorkloadAnnotations`. Requires the
+   * owner or an administrator.
    *
    * @throws `STATE_CONFLICT` if the machine has no owner.
    */
@@ -1453,90 +1514,98 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Sets notes on a machine that has an owner. Other notes stay; an empty value removes one. They last until the
-   * machine is Ready again. Needs the owner or an administrator. Needs version 3.0 or newer.
+   * Sets workload annotations on a machine that has an owner. Other annotations are kept, and an empty value removes
+   * a key. MAAS clears all annotations when the machine returns to Ready. Requires the owner or an administrator.
+   * Requires version 3.0 or later.
    *
-   * @throws `STATE_CONFLICT` if the machine has no owner; `SERVER_ERROR` for a key with characters other than
-   * letters, digits, `.`, `-`, `_`.
+   * @throws `STATE_CONFLICT` if the machine has no owner. `SERVER_ERROR` if a key contains characters other than
+   * letters, digits, `.`, `-` and `_`.
    */
   async setWorkloadAnnotations(annotations: Record<string, string>, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.set_workload_annotations', { annotations }, {}, call);
   }
 
   /**
-   * Any operation of the machine, for those that have no call of their own: `set_storage_layout` with
-   * `storage_layout` `lvm`. The answer is what the server sends, as JSON or as text.
+   * Calls any MAAS operation on the machine by name. Use it for operations that have no dedicated method.
    *
-   * @throws `BAD_REQUEST` if the server has no such operation.
+   * For example, pass the operation `set_storage_layout` with the field `storage_layout` set to `lvm`. Returns the
+   * response as JSON or text.
+   *
+   * @throws `BAD_REQUEST` if MAAS does not have this operation.
    */
   async call(operation: string, fields: Record<string, unknown> = {}, call?: CallOptions): Promise<unknown> {
     return this._value('MachineHandle.call', { operation, fields }, {}, call);
   }
 
   /**
-   * What is not as the description says, with the steps that `MachineHandle.apply` takes. Nothing is changed.
+   * Compares the machine with a description, without changing anything. Returns the differences, with the steps that
+   * `MachineHandle.apply` would run.
    *
-   * A deployment clears the beginning of every disk that MAAS knows, described or not: differences of devices name
-   * them in `wiped_disks`. Disks that the description finds by their name alone stand in `found_by_name`, with what
-   * to write instead.
+   * Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
+   * differences list those disks in `wiped_disks`. They also list, in `found_by_name`, the disks that are matched
+   * only by name, with a stable identifier to use instead.
    *
-   * @throws `INVALID_INPUT` if the description does not fit the machine, if MAAS would refuse it, or if something
-   * would be lost that it does not mention; `STATE_CONFLICT` if disks or interfaces differ that cannot be changed in
-   * the machine's status.
+   * @throws `INVALID_INPUT` if the description does not match the hardware, MAAS would reject it, or it would
+   * destroy something that it does not mention. `STATE_CONFLICT` if disks or interfaces differ but cannot be changed
+   * in the machine's current status.
    */
   async plan(description?: MachineDescription & CallOptions, call?: CallOptions): Promise<Difference[]> {
     return this._value('MachineHandle.plan', {}, description, call);
   }
 
   /**
-   * Makes the machine what the description says, and answers what was done: nothing, if it was so already. It takes
-   * the steps that `MachineHandle.plan` shows. Disks can be changed while it is Ready, filesystems and interfaces
-   * also while it is Allocated. Needs an administrator.
+   * Configures the machine to match a description. Requires admin permissions.
    *
-   * The machine is read again before each step. Where another program has changed it meanwhile, the rest is planned
-   * anew.
+   * Runs the steps that `MachineHandle.plan` shows and returns them. The list is empty if the machine is up to date.
+   * Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed while it is
+   * Allocated.
    *
-   * @throws As `MachineHandle.plan`, before anything is changed, and those of the single steps. If a step fails,
-   * what was changed is put back, except where another program has changed the same disks, interfaces or settings
-   * since; `done`, `put_back` and `different` in the error's details say what was done and what is different now.
+   * The machine is read again before each step. If another process has changed it, the remaining steps are
+   * replanned.
+   *
+   * @throws The errors of `MachineHandle.plan`, before anything is changed, or the error of a failed step. If a step
+   * fails, earlier changes are rolled back, except on disks, interfaces or settings that another process has since
+   * changed. In the error details, `done`, `put_back` and `different` show what was applied, what was rolled back
+   * and what still differs.
    */
   async apply(description?: MachineDescription & CallOptions, call?: CallOptions): Promise<string[]> {
     return this._value('MachineHandle.apply', {}, description, call);
   }
 
   /**
-   * The machine as it is, as a description that `MachineHandle.apply` takes, with names, tags and networks rather
-   * than numbers. It is complete, and says so with `only`. Power parameters are left out, as they are secret.
-   * Without `hostname` it fits other machines of the kind.
+   * Exports the machine's configuration as a description that `MachineHandle.apply` accepts.
    *
-   * @throws As `MachineHandle.get`.
+   * The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power parameters
+   * are omitted because they are secret. Remove `hostname` to apply it to other machines with the same hardware.
+   *
+   * @throws The same errors as `MachineHandle.get`.
    */
   async describe(call?: CallOptions): Promise<Record<string, unknown>> {
     return this._value('MachineHandle.describe', {}, {}, call);
   }
 
   /**
-   * Why the machine is in the state that it is in: the server's words, the scripts that failed with the end of their
-   * output, the latest events.
+   * Explains why the machine is in its current status. Collects the message from MAAS, the failed scripts with the
+   * end of their output, and the most recent events.
    *
-   * @throws As `MachineHandle.get`.
+   * @throws The same errors as `MachineHandle.get`.
    */
   async diagnose(call?: CallOptions): Promise<Diagnosis> {
     return this._value('MachineHandle.diagnose', {}, {}, call);
   }
 
   /**
-   * What the installer wrote while it last installed the machine; empty until it has sent something. Secrets that it
-   * repeats are left out.
+   * Gets the log of the machine's most recent installation. The log is empty until the installer sends output.
+   * Secrets are redacted.
    *
-   * @throws `NOT_FOUND` if MAAS has none.
+   * @throws `NOT_FOUND` if MAAS has no installation log for the machine.
    */
   async installationLog(call?: CallOptions): Promise<string> {
     return this._value('MachineHandle.installation_log', {}, {}, call);
   }
 
   /**
-   * Its network interfaces; `Interfaces` changes them.
+   * Lists the machine's network interfaces. Use `Interfaces` to change them.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1545,7 +1614,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Its disks, partitions included; `BlockDevices` changes them.
+   * Lists the machine's block devices, including their partitions. Use `BlockDevices` to change them.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1554,7 +1623,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Its RAIDs; `Raids` changes them.
+   * Lists the machine's RAIDs. Use `Raids` to change them.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1563,7 +1632,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Its volume groups; `VolumeGroups` changes them.
+   * Lists the machine's LVM volume groups. Use `VolumeGroups` to change them.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1572,7 +1641,7 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * What its scripts found, the newest first: commissioning, tests and installation.
+   * Lists the machine's commissioning, testing and installation results, newest first.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -1581,37 +1650,38 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * What happened to it, the newest first: 100 events, or as many as `limit` says (at most 1000).
+   * Lists the machine's events, newest first. `limit` defaults to 100 and can be at most 1000.
    *
-   * @throws As `Events.query`, which also finds older ones.
+   * @throws The same errors as `Events.query`. Use that call to get older events.
    */
   async events(options?: { limit?: number | undefined } & CallOptions, call?: CallOptions): Promise<List<Event>> {
     return this._list('MachineHandle.events', {}, options, call);
   }
 
   /**
-   * Gives the machine a tag that exists; `Tags.create` makes one.
+   * Adds an existing tag to the machine. Use `Tags.create` to create the tag first.
    *
-   * @throws As `Tags.updateNodes`.
+   * @throws The same errors as `Tags.updateNodes`.
    */
   async addTag(tag: string | Pick<Tag, 'name'>, call?: CallOptions): Promise<void> {
     await this._value('MachineHandle.add_tag', { tag }, {}, call);
   }
 
   /**
-   * Takes a tag from the machine. One that it does not have is no error.
+   * Removes a tag from the machine. Has no effect if the machine does not have the tag.
    *
-   * @throws As `Tags.updateNodes`.
+   * @throws The same errors as `Tags.updateNodes`.
    */
   async removeTag(tag: string | Pick<Tag, 'name'>, call?: CallOptions): Promise<void> {
     await this._value('MachineHandle.remove_tag', { tag }, {}, call);
   }
 
   /**
-   * Switches a Deployed machine off, waits until it is off, and switches it on again.
+   * Power-cycles a Deployed machine. Powers it off, waits until it is off, and powers it on again.
    *
-   * @throws `STATE_CONFLICT` in any other state, before anything is done: MAAS would deploy the machine, or leave it
-   * off. Those of `MachineHandle.powerOff`, `MachineHandle.waitPower` and `MachineHandle.powerOn`.
+   * @throws `STATE_CONFLICT`, before any change, if the machine is not Deployed, because MAAS would deploy it or
+   * leave it off. Also the errors of `MachineHandle.powerOff`, `MachineHandle.waitPower` and
+   * `MachineHandle.powerOn`.
    */
   async powerCycle(options?: PowerOffOptions & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.power_cycle', {}, options, call);
@@ -1620,139 +1690,151 @@ export class MachineHandle extends Calls {
   /**
    * Waits until the machine is Deployed.
    *
-   * @throws `FAILED_STATE` with the server's reason if the deployment failed, was aborted, or the machine is being
-   * released; `TIMEOUT` with the last status; `CANCELLED`; those of `MachineHandle.get`.
+   * @throws `FAILED_STATE`, with the reason from MAAS, if the deployment failed or was aborted, or the machine is
+   * being released. `TIMEOUT`, with the last status, if the wait times out. `CANCELLED` if the wait is cancelled.
+   * Also the errors of `MachineHandle.get`.
    */
   async waitDeployed(wait?: WaitOptions): Promise<Machine> {
     return this._wait('MachineHandle.wait_deployed', {}, {}, wait);
   }
 
   /**
-   * Waits until the machine is Ready, e.g. after commissioning.
+   * Waits until the machine is Ready, for example after commissioning.
    *
-   * @throws As `MachineHandle.waitDeployed`.
+   * @throws The same errors as `MachineHandle.waitDeployed`.
    */
   async waitReady(wait?: WaitOptions): Promise<Machine> {
     return this._wait('MachineHandle.wait_ready', {}, {}, wait);
   }
 
   /**
-   * Waits until the machine's tests are over, and commissioning before them. It then has the status that it had, or
-   * is Ready. The default of the timeout is 2 days: each script has a limit of its own in MAAS.
+   * Waits until commissioning and hardware tests have finished. The machine is then Ready or back in its previous
+   * status. The default timeout is 2 days, because MAAS enforces a time limit on each script.
    *
-   * @throws As `MachineHandle.waitDeployed`; the reason names the tests that failed, with their last lines.
+   * @throws The same errors as `MachineHandle.waitDeployed`. The message names the failed tests and includes their
+   * last lines of output.
    */
   async waitTested(wait?: WaitOptions): Promise<Machine> {
     return this._wait('MachineHandle.wait_tested', {}, {}, wait);
   }
 
   /**
-   * Waits until the machine has been given back. `null` if it is gone, as a virtual machine is that MAAS composed
-   * for the allocation. While its disks are erased the default of the timeout is 2 days.
+   * Waits until the machine has been released. Returns `null` if the machine no longer exists, as happens to a VM
+   * that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
    *
-   * @throws As `MachineHandle.waitDeployed`.
+   * @throws The same errors as `MachineHandle.waitDeployed`.
    */
   async waitReleased(wait?: WaitOptions): Promise<Machine | null> {
     return this._wait('MachineHandle.wait_released', {}, {}, wait);
   }
 
   /**
-   * Waits until the machine has this status.
+   * Waits until the machine has the given status.
    *
-   * @throws As `MachineHandle.waitDeployed`; any other failed status, Broken and Missing end the wait.
+   * @throws The same errors as `MachineHandle.waitDeployed`. The wait also fails on any other failure status, and on
+   * Broken or Missing.
    */
   async waitStatus(status: NodeStatusName, wait?: WaitOptions): Promise<Machine> {
     return this._wait('MachineHandle.wait_status', { status }, {}, wait);
   }
 
   /**
-   * Waits until the machine is on, or off. The power controller is asked each time.
+   * Waits until the machine reaches the given power state. Each poll queries the BMC.
    *
-   * @throws `TIMEOUT` with the last state, `CANCELLED`; `FAILED_STATE` for a machine whose power is manual; those of
-   * `MachineHandle.queryPowerState`.
+   * @throws `TIMEOUT`, with the last power state, if the wait times out. `CANCELLED` if the wait is cancelled.
+   * `FAILED_STATE` if the power type is `manual`. Also the errors of `MachineHandle.queryPowerState`.
    */
   async waitPower(state: PowerState, wait?: WaitOptions): Promise<PowerState> {
     return this._wait('MachineHandle.wait_power', { state }, {}, wait);
   }
 }
 
-/** Machines. */
+/**
+ * Lists, allocates, enlists and deploys machines.
+ *
+ * These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
+ */
 export class Machines extends Calls {
   /**
-   * What `Machines.applyEach` would do with these arguments. Nothing is changed.
+   * Previews the changes that `Machines.applyEach` would make. Does not change anything.
    *
-   * @throws Those of `Machines.list`; why the description would be refused for one machine stands in its own answer.
+   * @throws The same errors as `Machines.list`. An error for a single machine is reported in that machine's result.
    */
   async planEach(description: MachineDescription = {}, machines?: MachineFilter & CallOptions, call?: CallOptions): Promise<Planned[]> {
     return this._value('Machines.plan_each', { description }, definite(machines), call);
   }
 
   /**
-   * Makes all machines that the filter lets through what the description says, each for itself. Without any
-   * condition these are all machines of the region: that will do for names, places and tags, but not for disks,
-   * interfaces or anything that goes.
+   * Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
    *
-   * @throws `INVALID_INPUT` without a condition where one is needed; those of `Machines.list`; what goes wrong with
-   * one machine stands in its own answer.
+   * An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not for
+   * a description that changes disks or interfaces or removes anything.
+   *
+   * @throws `INVALID_INPUT` if the description requires a filter and the filter is empty, or the errors of
+   * `Machines.list`. An error for a single machine is reported in that machine's result.
    */
   async applyEach(description: MachineDescription = {}, machines?: MachineFilter & CallOptions, call?: CallOptions): Promise<Applied[]> {
     return this._value('Machines.apply_each', { description }, definite(machines), call);
   }
 
   /**
-   * The machines that the filter lets through, decoded while they arrive.
+   * Lists the machines that match the filter. The response is parsed as it streams in.
    *
-   * MAAS has no pages here; a machine costs the server some 25 ms and 30 kB, so filter on the server.
+   * MAAS does not paginate this list, and each machine adds about 25 ms and 30 kB. Use the filter instead of
+   * filtering the result.
    *
-   * @throws `BAD_REQUEST` if a zone, pool or tag does not exist. A machine that cannot be read is in
-   * `List.unreadable`.
+   * @throws `BAD_REQUEST` if a zone, resource pool or tag does not exist. A machine that cannot be parsed is
+   * reported in `List.unreadable`.
    */
   async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Machine>> {
     return this._list('Machines.list', {}, definite(filter), call);
   }
 
   /**
-   * The machine of this system id.
+   * Gets a machine by system ID.
    *
-   * @throws As `MachineHandle.get`.
+   * @throws The same errors as `MachineHandle.get`.
    */
   async get(system_id: string | Pick<Machine, 'system_id'>, call?: CallOptions): Promise<Machine> {
     return this._value('Machines.get', { system_id }, {}, call);
   }
 
   /**
-   * The machine of this name, exact in case, with or without its domain; one filtered call.
+   * Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
    *
-   * @throws `NOT_FOUND` if there is none that the user may see.
+   * @throws `NOT_FOUND` if you cannot see a machine with this name.
    */
   async find(hostname: string, call?: CallOptions): Promise<Machine> {
     return this._value('Machines.find', { hostname }, {}, call);
   }
 
   /**
-   * Allocates a Ready machine to the caller: the cheapest that satisfies everything.
+   * Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become its
+   * owner.
    *
-   * A machine that is reserved for a pool, by a tag that begins with `palette-maas_`, is left out, unless
-   * `system_id`, `hostname` or `tags` name it. The call is not repeated when its answer gets lost: set `agent_name`
-   * to find the machine then.
+   * Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+   * you select them with `system_id`, `hostname` or `tags`.
    *
-   * @throws `NO_MATCHING_MACHINE` if there is none, `BAD_REQUEST` if a constraint names something that does not
-   * exist, `OUTCOME_UNKNOWN` if the answer got lost.
+   * The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
+   * case.
+   *
+   * @throws `NO_MATCHING_MACHINE` if no machine matches. `BAD_REQUEST` if a constraint refers to something that does
+   * not exist. `OUTCOME_UNKNOWN` if the response was lost.
    */
   async allocate(options?: AllocateOptions & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('Machines.allocate', {}, definite(options), call);
   }
 
   /**
-   * Releases several machines at once and returns the system ids of those that were released; with `wait` once they
-   * have been given back.
+   * Releases several machines in one request. Returns the system IDs of the released machines. With `wait`, returns
+   * after the release has finished.
    *
-   * The nodes of a cluster are machines of the user whose key the cluster was given: a list by `owner` has them too,
-   * and releasing them destroys the cluster. Choose by `agent_name`, which is given when a machine is allocated or
-   * deployed, or release what the program itself got.
+   * Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster uses,
+   * and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or deployment, or
+   * release only machines that your code allocated.
    *
-   * @throws `BAD_REQUEST` if one is unknown, `STATE_CONFLICT` if one is in a state that forbids it; then none is
-   * released. With `wait` also those of `MachineHandle.waitReleased`.
+   * @throws `BAD_REQUEST` if a machine is unknown, or `STATE_CONFLICT` if a machine's status does not allow a
+   * release. In both cases, no machine is released. With `wait`, also the errors of `MachineHandle.waitReleased`.
    */
   async releaseMany(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
@@ -1763,11 +1845,11 @@ export class Machines extends Calls {
   }
 
   /**
-   * Adds a machine. An administrator's is commissioned at once, unless `commission` says otherwise. With the power
-   * type `ipmi` there need not be any MAC address: commissioning finds them.
+   * Adds a machine to MAAS. If you are an admin, MAAS commissions it immediately unless `commission` is false. With
+   * the `ipmi` power type, MAC addresses are optional because commissioning discovers them.
    *
-   * @throws `ALREADY_EXISTS` if another node has one of the MAC addresses or the name, `BAD_REQUEST` if there is no
-   * image for the architecture or the power parameters do not fit.
+   * @throws `ALREADY_EXISTS` if another node has the hostname or one of the MAC addresses. `BAD_REQUEST` if there is
+   * no image for the architecture or the power parameters are invalid.
    */
   create(given: ({ architecture: string; mac_addresses: Many<string> } & CreateMachine & CallOptions)): Promise<Machine>;
   create(architecture: string, mac_addresses: Many<string>, options?: CreateMachine & CallOptions, call?: CallOptions): Promise<Machine>;
@@ -1781,9 +1863,11 @@ export class Machines extends Calls {
   }
 
   /**
-   * Adds all machines that a chassis or a hypervisor tells of. They appear after the answer. Needs an administrator.
+   * Enlists all machines in a chassis or hypervisor. The machines appear in MAAS after the call returns. Requires an
+   * administrator.
    *
-   * @throws `BAD_REQUEST` lists the types, `UNAVAILABLE` if no rack controller is connected.
+   * @throws `BAD_REQUEST` if the chassis type is unknown; the error lists the valid types. `UNAVAILABLE` if no rack
+   * controller is connected.
    */
   addChassis(given: ({ chassis_type: string; hostname: string } & AddChassisOptions & CallOptions)): Promise<void>;
   addChassis(chassis_type: string, hostname: string, options?: AddChassisOptions & CallOptions, call?: CallOptions): Promise<void>;
@@ -1797,27 +1881,28 @@ export class Machines extends Calls {
   }
 
   /**
-   * Accepts New machines that enlisted themselves: they are commissioned. Needs an administrator.
+   * Accepts enlisted machines in the New state, which starts commissioning. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if one is unknown.
+   * @throws `BAD_REQUEST` if a machine is unknown.
    */
   async accept(system_ids: Many<string | Pick<Machine, 'system_id'>>, call?: CallOptions): Promise<List<Machine>> {
     return this._list('Machines.accept', { system_ids }, {}, call);
   }
 
   /**
-   * Accepts all New machines. Needs an administrator.
+   * Accepts all machines in the New state, which starts commissioning. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async acceptAll(call?: CallOptions): Promise<List<Machine>> {
     return this._list('Machines.accept_all', {}, {}, call);
   }
 
   /**
-   * Gives the configuration of one machine to others that are Ready or failed their tests. Needs an administrator.
+   * Copies the storage or network configuration of one machine to others. The destinations must be Ready or Failed
+   * testing. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` names each machine that it does not fit.
+   * @throws `BAD_REQUEST` if the configuration does not fit a destination. The error names each such machine.
    */
   async cloneTo(
     source: string | Pick<Machine, 'system_id'>,
@@ -1829,61 +1914,65 @@ export class Machines extends Calls {
   }
 
   /**
-   * Puts machines into an availability zone. Needs an administrator.
+   * Moves machines to an availability zone. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async setZone(zone: string | Pick<Zone, 'name'>, system_ids: Many<string | Pick<Machine, 'system_id'>>, call?: CallOptions): Promise<void> {
     await this._value('Machines.set_zone', { zone, system_ids }, {}, call);
   }
 
   /**
-   * The user's Allocated machines.
+   * Lists the machines that are in the Allocated state and owned by you.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async listAllocated(call?: CallOptions): Promise<List<Machine>> {
     return this._list('Machines.list_allocated', {}, {}, call);
   }
 
   /**
-   * How several machines are switched, by system id; passwords included. Needs an administrator.
+   * Gets the power parameters of several machines, including passwords. The result is keyed by system ID. Requires
+   * an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async powerParameters(options?: { system_ids?: Many<string | Pick<Machine, 'system_id'>> } & CallOptions, call?: CallOptions): Promise<Secret<Record<string, unknown>>> {
     return this._secret('Machines.power_parameters', {}, options, call);
   }
 
   /**
-   * Whether a machine has this MAC address, in any spelling.
+   * Checks whether a machine with this MAC address is registered. Accepts any common MAC address format.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async isRegistered(mac_address: string, call?: CallOptions): Promise<boolean> {
     return this._value('Machines.is_registered', { mac_address }, {}, call);
   }
 
   /**
-   * Whether the machine with this MAC address is being commissioned or deployed.
+   * Checks whether the machine with this MAC address is being commissioned or deployed.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async isActionInProgress(mac_address: string, call?: CallOptions): Promise<boolean> {
     return this._value('Machines.is_action_in_progress', { mac_address }, {}, call);
   }
 
   /**
-   * Deploys so many machines side by side and waits for all of them.
+   * Deploys `count` machines in parallel and waits for all of them.
    *
-   * Each machine is checked first, as `Machines.checkDeployment` does. One that fails, or that somebody else takes,
-   * is replaced by the next, and nothing is done with what somebody else has by then. A machine that is reserved for
-   * a pool, by a tag that begins with `palette-maas_`, is left out, unless `machines` names it or the tag. `timeout`
-   * is the longest time for each deployment.
+   * Each machine is checked first, as in `Machines.checkDeployment`. If a machine fails or another process allocates
+   * it, the next candidate replaces it. Machines that another process has taken over are never modified. `timeout`
+   * applies to each deployment separately.
    *
-   * @throws If machines are missing in the end: `NO_MATCHING_MACHINE` if no others are free, `FAILED_STATE` if too
-   * many failed, `TIMEOUT` if they took too long. The error's details have the `machines` that are Deployed and stay
-   * so, how many are `missing`, those that `failed` with a diagnosis of each, and those that were `skipped`.
+   * Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+   * `machines` selects the machine or that tag.
+   *
+   * @throws Fails if fewer than `count` machines are deployed: with `NO_MATCHING_MACHINE` if no more machines are
+   * available, `FAILED_STATE` if too many failed, or `TIMEOUT` if they took too long. The error details list the
+   * `machines` that remain Deployed, the number `missing`, the machines that `failed` (each with a diagnosis) and
+   * those that were `skipped`.
    */
   deploy(count: number | ({ count: number } & DeployAny & CallOptions), options?: DeployAny, wait?: WaitOptions): Promise<Deployments>;
   deploy(count: number, options: DeployAny, wait?: WaitOptions): Promise<Deployments>;
@@ -1892,50 +1981,54 @@ export class Machines extends Calls {
   }
 
   /**
-   * Deploys one of the machines that fit and waits for it. If it fails, the reason is kept, and the next one has its
-   * turn.
+   * Deploys one matching machine and waits for it. If the deployment fails, records the reason and tries the next
+   * machine.
    *
-   * `Machines.deploy` does the same for many machines.
+   * Use `Machines.deploy` to deploy several machines.
    *
-   * @throws `NO_MATCHING_MACHINE` if none is free, `FAILED_STATE` if all that were tried failed, `TIMEOUT` if they
-   * took too long: the error's details have a diagnosis of each.
+   * @throws `NO_MATCHING_MACHINE` if no machine is available. `FAILED_STATE` if every attempt failed, or `TIMEOUT`
+   * if the attempts took too long. The error details contain a diagnosis of each attempt.
    */
   async deployAny(options: DeployAny, wait?: WaitOptions): Promise<Deployment> {
     return this._wait('Machines.deploy_any', {}, definiteWithin(options, 'machines'), wait);
   }
 
   /**
-   * Whether the machines that `Machines.deployAny` would choose from can be deployed, without changing anything:
-   * their status, disks that suit the system, a linked interface and free addresses, image and kernel for their
-   * architecture, power, tests, the user's right. Each answer also names the disks that the deployment would clear.
+   * Checks whether the candidate machines can be deployed, without changing anything.
    *
-   * @throws Those of `Machines.list`. A machine that cannot be read has a line that says so.
+   * The candidates are the machines that `Machines.deployAny` would choose from. The check covers status, storage
+   * layout, a linked interface, free IP addresses, image and kernel, power control, test results and your
+   * permissions. Each result also lists the disks that the deployment would wipe.
+   *
+   * @throws The same errors as `Machines.list`. A machine that cannot be parsed gets a result that reports this.
    */
   async checkDeployment(options: DeployAny & CallOptions, call?: CallOptions): Promise<DeployCheck[]> {
     return this._value('Machines.check_deployment', {}, definiteWithin(options, 'machines'), call);
   }
 
   /**
-   * A machine that is there, commissioned and tested: the one that MAAS knows already, else a new one. Doing it
-   * again does no harm, also after an answer that got lost, or in several programs at once. Needs an administrator.
+   * Ensures that a machine exists in MAAS and has been commissioned and tested. Adds the machine if MAAS does not
+   * know it. Requires admin permissions.
    *
-   * Of a machine that MAAS knows, another host name, domain, power type or power parameter is corrected. `unchanged`
-   * of the answer says that it was there as asked. A machine that is in use is never commissioned, and answered as
-   * it is.
+   * The call is idempotent. It is safe to repeat after a lost response and to run from several processes at once.
    *
-   * @throws `INVALID_INPUT` names the machines if several have the MAC addresses, the power controller or the serial
-   * number, if it is not certain whose the power controller is, or if it is that of a machine with other MAC
-   * addresses; nothing is added or changed then. `FORBIDDEN` before anything is done if the user is no administrator
-   * and something is to be done, `FAILED_STATE` with a diagnosis if commissioning or a test failed.
+   * For an existing machine, the hostname, domain, power type and power parameters are updated if they differ.
+   * `unchanged` in the result is true if nothing had to change. A machine that is in use is never commissioned and
+   * is returned in its current state.
+   *
+   * @throws `INVALID_INPUT` if the match is ambiguous: several machines have the MAC addresses, BMC or serial
+   * number, the BMC's machine is uncertain, or the BMC belongs to a machine with other MAC addresses. The error
+   * names the machines, and nothing is changed. `FORBIDDEN`, before any change, if a change is needed and you are
+   * not an admin. `FAILED_STATE`, with a diagnosis, if commissioning or a test fails.
    */
   async ensure(machine: EnsureMachine, wait?: WaitOptions): Promise<Machine> {
     return this._wait('Machines.ensure', {}, machine, wait);
   }
 
   /**
-   * Commissions machines, each for itself.
+   * Commissions several machines independently.
    *
-   * @throws None: each machine has its own outcome.
+   * @throws None. Failures are reported in each machine's outcome.
    */
   async commissionEach(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
@@ -1946,18 +2039,18 @@ export class Machines extends Calls {
   }
 
   /**
-   * Tests machines, each for itself.
+   * Runs hardware tests on several machines independently.
    *
-   * @throws None: each machine has its own outcome.
+   * @throws None. Failures are reported in each machine's outcome.
    */
   async testEach(system_ids: Many<string | Pick<Machine, 'system_id'>>, options?: TestOptions & CallOptions, call?: CallOptions): Promise<Outcome[]> {
     return this._value('Machines.test_each', { system_ids }, options, call);
   }
 
   /**
-   * Begins to deploy machines, each for itself.
+   * Starts deploying several machines independently.
    *
-   * @throws None: each machine has its own outcome.
+   * @throws None. Failures are reported in each machine's outcome.
    */
   async deployEach(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
@@ -1968,10 +2061,10 @@ export class Machines extends Calls {
   }
 
   /**
-   * Releases machines, each for itself; `Machines.releaseMany` releases all or none, and says which machines to be
-   * careful with.
+   * Releases several machines independently. For an all-or-nothing release, and a warning about cluster nodes, see
+   * `Machines.releaseMany`.
    *
-   * @throws None: each machine has its own outcome.
+   * @throws None. Failures are reported in each machine's outcome.
    */
   async releaseEach(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
@@ -1982,22 +2075,23 @@ export class Machines extends Calls {
   }
 
   /**
-   * Deletes machines, each for itself. One that is gone already is done.
+   * Deletes several machines independently. A machine that no longer exists counts as a success.
    *
-   * @throws None: each machine has its own outcome.
+   * @throws None. Failures are reported in each machine's outcome.
    */
   async deleteEach(system_ids: Many<string | Pick<Machine, 'system_id'>>, call?: CallOptions): Promise<Outcome[]> {
     return this._value('Machines.delete_each', { system_ids }, {}, call);
   }
 
   /**
-   * The machines that the filter lets through, and then everything that happens to them, without end.
+   * Watches the machines that match the filter. Yields the current machines first, and then every change,
+   * indefinitely.
    *
-   * A change of a status is seen after some 5 s, any other within 2 minutes. It costs the server little, however
-   * many machines there are. A region that restarts meanwhile is waited for.
+   * Status changes appear after about 5 seconds, and other changes within 2 minutes. The load on MAAS is low
+   * regardless of the number of machines. The watch survives a restart of the region controller.
    *
-   * @throws Those of `Machines.list`, in place of an element; then the watch has ended. If the region does not
-   * answer, that is after 15 minutes.
+   * @throws Yields an error from `Machines.list` in place of an item, which ends the watch. If MAAS is unreachable,
+   * the watch retries for 15 minutes first.
    */
   watch(filter?: MachineFilter & CallOptions, call?: CallOptions): Endless<MachineChange> {
     return this._endless('Machines.watch', {}, () => definite(filter), call);

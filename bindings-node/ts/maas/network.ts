@@ -3,45 +3,45 @@
 import { type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Machine } from './machine.js';
 
-/** The MAC address of a card on a network. */
+/** The MAC address of an interface that is connected to a network. */
 export interface ConnectedMac {
-  /** The MAC address. */
+  /** The MAC address of the connected interface. */
   mac_address: string;
 }
 
-/** A subnet as it was shown before MAAS 2.0. */
+/** A subnet in the legacy format used before MAAS 2.0. */
 export interface Network {
-  /** The name: `subnet-` and the subnet's number. */
+  /** The network name: `subnet-` followed by the subnet ID. */
   name: string;
-  /** The network's address. */
+  /** The network address. */
   ip: string;
-  /** The network's mask. */
+  /** The netmask. */
   netmask: string;
-  /** The VLAN's tag on the wire. */
+  /** The 802.1Q VLAN ID (VID). */
   vlan_tag: number;
-  /** Free text. */
+  /** A description of the network. */
   description: string;
-  /** The gateway's address. */
+  /** The IP address of the gateway. */
   default_gateway: string | null;
-  /** The DNS servers' addresses. */
+  /** The IP addresses of the DNS servers. */
   dns_servers: string[];
-  /** Its path on the server. */
+  /** The API path of the network. */
   resource_uri: string;
 }
 
-/** Networks: what subnets were called before MAAS 2.0. They can only be read. */
+/** Reads subnets through the legacy networks API from before MAAS 2.0. This API is read-only. */
 export class Networks extends Calls {
   /**
-   * All networks, or those that these machines are connected to.
+   * Lists all networks, or only those that the given nodes are connected to.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(options?: { nodes?: Many<string | Pick<Machine, 'system_id'>> } & CallOptions, call?: CallOptions): Promise<List<Network>> {
     return this._list('Networks.list', {}, options, call);
   }
 
   /**
-   * One network.
+   * Gets a network.
    *
    * @throws `NOT_FOUND` if there is no such network.
    */
@@ -50,7 +50,7 @@ export class Networks extends Calls {
   }
 
   /**
-   * The cards on a network.
+   * Lists the MAC addresses that are connected to a network.
    *
    * @throws `NOT_FOUND` if there is no such network.
    */

@@ -4,29 +4,32 @@ import { type CallOptions, Calls, type List, type Many, type Secret, definite } 
 import type { Machine, MachineFilter } from './machine.js';
 import type { Zone } from './zone.js';
 
-/** Something that runs on a controller. */
+/** A service that runs on a controller. */
 export interface Service {
-  /** The name, e.g. `dhcpd`. */
+  /** The name of the service, such as `dhcpd`. */
   name: string;
-  /** `running`, `degraded`, `dead`, `off` or `unknown`. */
+  /** The service status: `running`, `degraded`, `dead`, `off` or `unknown`. */
   status: string;
-  /** More about that. */
+  /** Details about the service status. */
   status_info: string;
 }
 
-/** Nodes of any kind: machines, devices, controllers. What a kind does not have is empty. */
+/**
+ * Manages nodes of any type: machines, devices and controllers. Fields that do not apply to a node's type are
+ * empty.
+ */
 export class Nodes extends Calls {
   /**
-   * The nodes that the filter lets through.
+   * Lists the nodes that match the filter.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Machine>> {
     return this._list('Nodes.list', {}, definite(filter), call);
   }
 
   /**
-   * One node.
+   * Gets a node.
    *
    * @throws `NOT_FOUND` if there is no such node.
    */
@@ -35,7 +38,7 @@ export class Nodes extends Calls {
   }
 
   /**
-   * Deletes a node. Answers whether there was one. Needs an administrator.
+   * Deletes a node. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such node.
    */
@@ -44,7 +47,7 @@ export class Nodes extends Calls {
   }
 
   /**
-   * What `lshw` and `lldp` reported, in BSON with these two fields.
+   * Gets the `lshw` and LLDP output for the node. The result is a BSON document with the fields `lshw` and `lldp`.
    *
    * @throws `NOT_FOUND` if there is no such node.
    */
@@ -53,7 +56,7 @@ export class Nodes extends Calls {
   }
 
   /**
-   * How a node is switched, passwords included. Needs an administrator.
+   * Gets the power parameters of a node, including passwords. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such node.
    */
@@ -62,27 +65,27 @@ export class Nodes extends Calls {
   }
 
   /**
-   * Whether any node has this MAC address.
+   * Checks whether any node has this MAC address.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async isRegistered(mac_address: string, call?: CallOptions): Promise<boolean> {
     return this._value('Nodes.is_registered', { mac_address }, {}, call);
   }
 
   /**
-   * Whether the node with this MAC address is being commissioned or deployed.
+   * Checks whether the node with this MAC address is being commissioned or deployed.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async isActionInProgress(mac_address: string, call?: CallOptions): Promise<boolean> {
     return this._value('Nodes.is_action_in_progress', { mac_address }, {}, call);
   }
 
   /**
-   * Puts nodes into an availability zone. Needs an administrator.
+   * Moves nodes to an availability zone. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async setZone(zone: string | Pick<Zone, 'name'>, system_ids: Many<string | Pick<Machine, 'system_id'>>, call?: CallOptions): Promise<void> {
     await this._value('Nodes.set_zone', { zone, system_ids }, {}, call);

@@ -6,96 +6,99 @@ import type { Interface } from './interface.js';
 import type { HardwareType, HardwareTypeName } from './script.js';
 
 /**
- * How a device is plugged in.
+ * The bus that a device is attached to.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const Bus = {
-  /** PCI Express. */
+  /** The PCI Express bus. */
   Pcie: 'PCIE',
-  /** USB. */
+  /** The USB bus. */
   Usb: 'USB',
 } as const;
 export type Bus = (typeof Bus)[keyof typeof Bus];
 
-/** What calls take for a `Bus`: what people see, or the server's own name. */
+/** A `Bus` as an argument: either its display name or its name in the API. */
 export type BusName =
   | Bus
   | 'pcie'
   | 'usb';
 
-/** Something that is plugged into a node. */
+/** A PCI or USB device in a node. */
 export interface NodeDevice {
-  /** The number. */
+  /** The ID of the device. */
   id: number;
-  /** The node's system id. */
+  /** The system ID of the node. */
   system_id: string;
-  /** How it is plugged in. */
+  /** The bus that the device is attached to. */
   bus: Bus;
-  /** The same as the server shows it. */
+  /** The display name of `bus`. */
   bus_name: string;
-  /** What it is for. */
+  /** The hardware category of the device, such as storage, network or GPU. */
   hardware_type: HardwareType;
-  /** The same as the server shows it. */
+  /** The display name of `hardware_type`. */
   hardware_type_name: string;
-  /** The maker's number, in hexadecimal digits. */
+  /** The vendor ID, in hexadecimal. */
   vendor_id: string;
-  /** The model's number, in hexadecimal digits. */
+  /** The product ID, in hexadecimal. */
   product_id: string;
-  /** The maker. */
+  /** The vendor name. */
   vendor_name: string;
-  /** The model. */
+  /** The product name. */
   product_name: string;
-  /** The driver that commissioning used. */
+  /** The kernel driver that the device used during commissioning. */
   commissioning_driver: string;
-  /** The number of the bus. */
+  /** The bus number. */
   bus_number: number;
-  /** The number on the bus. */
+  /** The device number on the bus. */
   device_number: number;
   /** The PCI address. */
   pci_address: string | null;
-  /** The number of the NUMA node. */
+  /** The index of the NUMA node that the device is attached to. */
   numa_node: number | null;
-  /** The network interface that it is. */
+  /** The corresponding network interface, if the device is a NIC. */
   physical_interface: Interface | null;
-  /** The disk that it is. */
+  /** The corresponding block device, if the device is a disk. */
   physical_blockdevice: BlockDevice | null;
-  /** Its path on the server. */
+  /** The API path of the device. */
   resource_uri: string;
 }
 
-/** Which devices to list. */
+/** A filter for listing devices. */
 export interface NodeDeviceFilter {
-  /** How they are plugged in. */
+  /** Only devices on this bus. */
   bus?: BusName;
-  /** What they are for. */
+  /** Only devices in this hardware category. */
   hardware_type?: HardwareTypeName;
-  /** The maker's number, in hexadecimal digits. */
+  /** Only devices with this vendor ID, in hexadecimal. */
   vendor_id?: string;
-  /** The model's number, in hexadecimal digits. */
+  /** Only devices with this product ID, in hexadecimal. */
   product_id?: string;
-  /** The maker. */
+  /** Only devices with this vendor name. */
   vendor_name?: string;
-  /** The model. */
+  /** Only devices with this product name. */
   product_name?: string;
-  /** The driver that commissioning used. */
+  /** Only devices that used this kernel driver during commissioning. */
   commissioning_driver?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What is plugged into a node. One is named by its number or its place (`1:0`, `0000:01:00.0`). */
+/**
+ * Manages the PCI and USB devices of a node. Identify a device by ID or by bus address, such as `1:0` or
+ * `0000:01:00.0`.
+ */
 export class NodeDevices extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * The devices that the filter lets through. Needs version 3.0 or newer.
+   * Lists the devices that match the filter. Requires version 3.0 or later.
    *
    * @throws `NOT_FOUND` if there is no such node device.
    */
@@ -104,7 +107,7 @@ export class NodeDevices extends Calls {
   }
 
   /**
-   * One device. Needs version 3.0 or newer.
+   * Gets a device. Requires version 3.0 or later.
    *
    * @throws `NOT_FOUND` if there is no such node device.
    */
@@ -113,7 +116,8 @@ export class NodeDevices extends Calls {
   }
 
   /**
-   * Forgets a device. Answers whether there was one. Needs an administrator. Needs version 3.0 or newer.
+   * Removes a PCI or USB device from the node's record. Returns whether it existed. Requires an administrator.
+   * Requires version 3.0 or later.
    *
    * @throws `NOT_FOUND` if there is no such node device.
    */

@@ -4,101 +4,101 @@ import { type CallOptions, Calls, type List, named } from '../calls.js';
 import type { User } from './user.js';
 
 /**
- * How urgent a notification is.
+ * The severity of a notification.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const NotificationCategory = {
-  /** Something failed. */
+  /** An error notification. */
   Error: 'error',
-  /** Something may fail. */
+  /** A warning notification. */
   Warning: 'warning',
-  /** Something was done. */
+  /** A notification that an operation succeeded. */
   Success: 'success',
-  /** Good to know. */
+  /** An informational notification. */
   Info: 'info',
 } as const;
 export type NotificationCategory = (typeof NotificationCategory)[keyof typeof NotificationCategory];
 
-/** Beside its text, what a new notification has. */
+/** Optional settings for a new notification. */
 export interface CreateNotification {
-  /** A name of the sender's choice. */
+  /** An identifier chosen by the creator of the notification. */
   ident?: string | undefined;
-  /** Values for `{name}` in the text. */
+  /** The values for `{name}` placeholders in the message. */
   context?: Record<string, unknown> | undefined;
-  /** How urgent it is. */
+  /** The severity of the notification. */
   category?: NotificationCategory | undefined;
-  /** The number of the one user who sees it. */
+  /** The ID of the user to show the notification to. */
   user?: number | undefined;
-  /** Whether all users see it. */
+  /** Whether the notification is shown to all users. */
   users?: boolean | undefined;
-  /** Whether all administrators see it. */
+  /** Whether the notification is shown to all admins. */
   admins?: boolean | undefined;
-  /** Whether it can be put away. Default true. */
+  /** Whether users can dismiss the notification. Default: true. */
   dismissable?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A notification in MAAS's web page. */
+/** A notification that is shown in the MAAS web UI. */
 export interface Notification {
-  /** The number. */
+  /** The ID of the notification. */
   id: number;
-  /** A name of the sender's choice. */
+  /** An identifier chosen by the creator of the notification. */
   ident: string | null;
-  /** The text; `{name}` stands for a value of `context`. */
+  /** The message text. `{name}` placeholders are filled from `context`. */
   message: string;
-  /** Values for the text. */
+  /** The values for the placeholders in the message. */
   context: Record<string, unknown>;
-  /** How urgent it is. */
+  /** The severity of the notification. */
   category: NotificationCategory;
-  /** The one user who sees it. */
+  /** The user who sees the notification, if it targets one user. */
   user: User | null;
-  /** Whether all users see it. */
+  /** Whether the notification is shown to all users. */
   users: boolean;
-  /** Whether all administrators see it. */
+  /** Whether the notification is shown to all admins. */
   admins: boolean;
-  /** Whether it can be put away. */
+  /** Whether users can dismiss the notification. */
   dismissable: boolean;
-  /** Its path on the server. */
+  /** The API path of the notification. */
   resource_uri: string;
 }
 
-/** What to change of a notification. */
+/** The fields to update on a notification. */
 export interface UpdateNotification {
-  /** The text. */
+  /** The message text. */
   message?: string | undefined;
-  /** A name of the sender's choice. */
+  /** An identifier chosen by the creator of the notification. */
   ident?: string | undefined;
-  /** Values for `{name}` in the text. */
+  /** The values for `{name}` placeholders in the message. */
   context?: Record<string, unknown> | undefined;
-  /** How urgent it is. */
+  /** The severity of the notification. */
   category?: NotificationCategory | undefined;
-  /** The number of the one user who sees it. */
+  /** The ID of the user to show the notification to. */
   user?: number | undefined;
-  /** Whether all users see it. */
+  /** Whether the notification is shown to all users. */
   users?: boolean | undefined;
-  /** Whether all administrators see it. */
+  /** Whether the notification is shown to all admins. */
   admins?: boolean | undefined;
-  /** Whether it can be put away. */
+  /** Whether users can dismiss the notification. */
   dismissable?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Notifications in MAAS's web page. */
+/** Manages notifications in the MAAS web UI. */
 export class Notifications extends Calls {
   /**
-   * The notifications that the user sees.
+   * Lists the notifications that are visible to you.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Notification>> {
     return this._list('Notifications.list', {}, {}, call);
   }
 
   /**
-   * One notification.
+   * Gets a notification.
    *
    * @throws `NOT_FOUND` if there is no such notification.
    */
@@ -107,9 +107,9 @@ export class Notifications extends Calls {
   }
 
   /**
-   * Shows a notification. Needs an administrator.
+   * Creates a notification. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   create(
     message: string | ({ message: string } & CreateNotification & CallOptions),
@@ -126,25 +126,25 @@ export class Notifications extends Calls {
   }
 
   /**
-   * Changes a notification. Needs an administrator.
+   * Updates a notification. Requires admin permissions.
    *
-   * @throws `NOT_FOUND` if there is none.
+   * @throws `NOT_FOUND` if the notification does not exist.
    */
   async update(notification: number | Pick<Notification, 'id'>, options?: UpdateNotification & CallOptions, call?: CallOptions): Promise<Notification> {
     return this._value('Notifications.update', { notification }, options, call);
   }
 
   /**
-   * Puts a notification away for the user.
+   * Dismisses a notification for the current user.
    *
-   * @throws `SERVER_ERROR` if it cannot be put away.
+   * @throws `SERVER_ERROR` if the notification cannot be dismissed.
    */
   async dismiss(notification: number | Pick<Notification, 'id'>, call?: CallOptions): Promise<void> {
     await this._value('Notifications.dismiss', { notification }, {}, call);
   }
 
   /**
-   * Deletes a notification. Answers whether there was one. Needs an administrator.
+   * Deletes a notification. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such notification.
    */

@@ -2,81 +2,77 @@
 
 import { type CallOptions, Calls, type Secret, named } from '../calls.js';
 
-/** Beside its address and credentials, what a new provider has. */
+/** Optional settings for a new OIDC provider. */
 export interface CreateOidcProvider {
-  /** Whether users log in through it. Default false. */
+  /** Whether users log in through this provider. Default: false. */
   enabled?: boolean | undefined;
-  /** `JWT` (the default) or `Opaque`. */
+  /** The access token type: `JWT` (the default) or `Opaque`. */
   token_type?: string | undefined;
-  /** Who makes it: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`. */
+  /** The provider's vendor: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`. */
   vendor?: string | undefined;
-  /** What it is asked for, separated by spaces. Default `openid profile email`. */
+  /** The OAuth scopes to request, separated by spaces. Default: `openid profile email`. */
   scopes?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An identity provider that speaks OpenID Connect. One at a time is enabled. */
+/** An OpenID Connect (OIDC) identity provider. Only one can be enabled at a time. */
 export interface OidcProvider {
-  /** The number. */
+  /** The ID of the OIDC provider. */
   id: number;
-  /** The unique name. */
+  /** The unique name of the OIDC provider. */
   name: string;
-  /** The provider's address. */
+  /** The issuer URL of the provider. */
   issuer_url: string;
-  /** Under which name it knows MAAS. */
+  /** The OAuth client ID that MAAS is registered under. */
   client_id: string;
-  /** The password of that. */
+  /** The OAuth client secret. */
   client_secret: string;
-  /** Whether users log in through it. */
+  /** Whether users log in through this provider. */
   enabled: boolean;
-  /** `JWT` or `Opaque`. */
+  /** The access token type: `JWT` or `Opaque`. */
   token_type: string;
-  /** Who makes it: `Generic`, `EntraID`, `Auth0` or `Keycloak`. */
+  /** The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`. */
   vendor: string;
-  /** Where it sends users after they logged in. */
+  /** The URI that the provider redirects users to after login. */
   redirect_uri: string;
-  /** What it is asked for, separated by spaces. */
+  /** The OAuth scopes to request, separated by spaces. */
   scopes: string;
 }
 
-/** What to change of a provider. */
+/** The fields to update on an OIDC provider. */
 export interface UpdateOidcProvider {
-  /** A new name. */
+  /** The new name of the OIDC provider. */
   name?: string | undefined;
-  /** The provider's address. */
+  /** The issuer URL of the provider. */
   issuer_url?: string | undefined;
-  /** Under which name it knows MAAS. */
+  /** The OAuth client ID that MAAS is registered under. */
   client_id?: string | undefined;
-  /** The password of that. */
+  /** The OAuth client secret. */
   client_secret?: string | Secret | undefined;
-  /** Whether users log in through it. */
+  /** Whether users log in through this provider. */
   enabled?: boolean | undefined;
-  /** `JWT` or `Opaque`. */
+  /** The access token type: `JWT` or `Opaque`. */
   token_type?: string | undefined;
-  /** Who makes it: `Generic`, `EntraID`, `Auth0` or `Keycloak`. */
+  /** The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`. */
   vendor?: string | undefined;
-  /** Where it sends users after they logged in. */
+  /** The URI that the provider redirects users to after login. */
   redirect_uri?: string | undefined;
-  /** What it is asked for, separated by spaces. */
+  /** The OAuth scopes to request, separated by spaces. */
   scopes?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Identity providers that speak OpenID Connect. */
+/** Manages OpenID Connect (OIDC) identity providers. */
 export class OidcProviders extends Calls {
-  /**
-   * All providers.
-   *
-   * @throws Those of any call.
-   */
+  /** Lists all OIDC providers. */
   async list(call?: CallOptions): Promise<OidcProvider[]> {
     return this._value('OidcProviders.list', {}, {}, call);
   }
 
   /**
-   * One provider. Needs an administrator. Needs version 3.8 or newer.
+   * Gets an OIDC provider. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such oidc provider.
    */
@@ -85,18 +81,18 @@ export class OidcProviders extends Calls {
   }
 
   /**
-   * The one that is enabled. Needs an administrator. Needs version 3.8 or newer.
+   * Gets the OIDC provider that is enabled. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws `NOT_FOUND` if none is.
+   * @throws `NOT_FOUND` if no provider is enabled.
    */
   async active(call?: CallOptions): Promise<OidcProvider> {
     return this._value('OidcProviders.active', {}, {}, call);
   }
 
   /**
-   * Creates a provider. Needs an administrator. Needs version 3.8 or newer.
+   * Creates an OIDC provider. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws `STATE_CONFLICT` if the name is taken, or another one is enabled.
+   * @throws `STATE_CONFLICT` if the name is in use or another provider is already enabled.
    */
   create(
     given: ({ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string } & CreateOidcProvider & CallOptions),
@@ -123,7 +119,7 @@ export class OidcProviders extends Calls {
   }
 
   /**
-   * Changes a provider. Needs an administrator. Needs version 3.8 or newer.
+   * Updates an OIDC provider. Requires an administrator. Requires version 3.8 or later.
    *
    * @throws `NOT_FOUND` if there is no such oidc provider.
    */
@@ -132,9 +128,9 @@ export class OidcProviders extends Calls {
   }
 
   /**
-   * Deletes a provider. Answers whether there was one. Needs an administrator. Needs version 3.8 or newer.
+   * Deletes an OIDC provider. Returns whether it existed. Requires an administrator. Requires version 3.8 or later.
    *
-   * @throws `STATE_CONFLICT` if it is enabled.
+   * @throws `STATE_CONFLICT` if the provider is enabled.
    */
   async delete(provider: number | Pick<OidcProvider, 'id'>, call?: CallOptions): Promise<boolean> {
     return this._value('OidcProviders.delete', { provider }, {}, call);

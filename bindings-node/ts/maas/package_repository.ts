@@ -2,95 +2,95 @@
 
 import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 
-/** Beside name and address, what a new repository has. */
+/** Optional settings for a new package repository. */
 export interface CreatePackageRepository {
-  /** Which releases it has. Default: that of the machine. */
+  /** The distributions (releases) to use. Default: the machine's own release. */
   distributions?: Many<string> | undefined;
-  /** Pockets that are left out. */
+  /** The pockets to disable, such as `updates`. */
   disabled_pockets?: Many<string> | undefined;
-  /** Components that are left out. */
+  /** The components to disable, such as `multiverse`. */
   disabled_components?: Many<string> | undefined;
-  /** Whether sources are left out. */
+  /** Whether source packages (`deb-src`) are disabled. */
   disable_sources?: boolean | undefined;
-  /** Its components. */
+  /** The components to enable, such as `main`. */
   components?: Many<string> | undefined;
-  /** The architectures. */
+  /** The architectures that the repository supports. */
   arches?: Many<string> | undefined;
-  /** The key that signs it. */
+  /** The GPG public key that verifies the repository. */
   key?: string | undefined;
-  /** Whether it is used. Default true. */
+  /** Whether the package repository is enabled. Default: true. */
   enabled?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where machines get their packages. */
+/** An APT repository that deployed machines install packages from. */
 export interface PackageRepository {
-  /** The number. */
+  /** The ID of the package repository. */
   id: number;
-  /** The name. */
+  /** The name of the package repository. */
   name: string;
-  /** The address. */
+  /** The URL of the repository. */
   url: string;
-  /** Which releases it has; empty for that of the machine. */
+  /** The distributions (releases) to use. Empty means the machine's own release. */
   distributions: string[];
-  /** Pockets that are left out, e.g. `updates`; of Ubuntu's own only. */
+  /** The pockets to disable, such as `updates`. Ubuntu archives only. */
   disabled_pockets: string[];
-  /** Components that are left out, e.g. `multiverse`; of Ubuntu's own only. */
+  /** The components to disable, such as `multiverse`. Ubuntu archives only. */
   disabled_components: string[];
-  /** Whether sources are left out. */
+  /** Whether source packages (`deb-src`) are disabled. */
   disable_sources: boolean;
-  /** Its components; not of Ubuntu's own. */
+  /** The components to enable. Does not apply to Ubuntu archives. */
   components: string[];
-  /** The architectures. */
+  /** The architectures that the repository supports. */
   arches: string[];
-  /** The key that signs it. */
+  /** The GPG public key that verifies the repository. */
   key: string;
-  /** Whether it is used. */
+  /** Whether the package repository is enabled. */
   enabled: boolean;
-  /** Its path on the server. */
+  /** The API path of the package repository. */
   resource_uri: string;
 }
 
-/** What to change of a repository. */
+/** The fields to update on a package repository. */
 export interface UpdatePackageRepository {
-  /** A new name. */
+  /** The new name of the package repository. */
   name?: string | undefined;
-  /** The address. */
+  /** The URL of the repository. */
   url?: string | undefined;
-  /** Which releases it has. */
+  /** The distributions (releases) to use. */
   distributions?: Many<string> | null | undefined;
-  /** Pockets that are left out. */
+  /** The pockets to disable, such as `updates`. */
   disabled_pockets?: Many<string> | null | undefined;
-  /** Components that are left out. */
+  /** The components to disable, such as `multiverse`. */
   disabled_components?: Many<string> | null | undefined;
-  /** Whether sources are left out. */
+  /** Whether source packages (`deb-src`) are disabled. */
   disable_sources?: boolean | undefined;
-  /** Its components. */
+  /** The components to enable, such as `main`. */
   components?: Many<string> | null | undefined;
-  /** The architectures. */
+  /** The architectures that the repository supports. */
   arches?: Many<string> | null | undefined;
-  /** The key that signs it. */
+  /** The GPG public key that verifies the repository. */
   key?: string | null | undefined;
-  /** Whether it is used. */
+  /** Whether the package repository is enabled. */
   enabled?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where machines get their packages. */
+/** Manages the APT repositories that machines install packages from. */
 export class PackageRepositories extends Calls {
   /**
-   * All repositories.
+   * Lists all package repositories.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<PackageRepository>> {
     return this._list('PackageRepositories.list', {}, {}, call);
   }
 
   /**
-   * One repository.
+   * Gets a package repository.
    *
    * @throws `NOT_FOUND` if there is no such package repository.
    */
@@ -99,9 +99,9 @@ export class PackageRepositories extends Calls {
   }
 
   /**
-   * Adds a repository. Needs an administrator.
+   * Adds a repository. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   create(given: ({ name: string; url: string } & CreatePackageRepository & CallOptions)): Promise<PackageRepository>;
   create(name: string, url: string, options?: CreatePackageRepository & CallOptions, call?: CallOptions): Promise<PackageRepository>;
@@ -115,7 +115,7 @@ export class PackageRepositories extends Calls {
   }
 
   /**
-   * Changes a repository. Needs an administrator.
+   * Updates a package repository. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such package repository.
    */
@@ -128,7 +128,7 @@ export class PackageRepositories extends Calls {
   }
 
   /**
-   * Deletes a repository. Answers whether there was one. Needs an administrator.
+   * Deletes a package repository. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such package repository.
    */

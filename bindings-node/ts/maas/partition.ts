@@ -3,73 +3,73 @@
 import { type CallOptions, Calls, type List } from '../calls.js';
 import type { Filesystem, FormatOptions } from './filesystem.js';
 
-/** What a new partition has. */
+/** Optional settings for a new partition. */
 export interface CreatePartition {
-  /** The size, in bytes. Default: all that is left of the device. */
+  /** The partition size, in bytes. Default: the remaining space on the device. */
   size?: number | undefined;
-  /** The UUID. Default: a new one. */
+  /** The UUID of the partition. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** Whether it carries the boot flag. */
+  /** Whether the partition has the boot flag. */
   bootable?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A partition of a block device. */
 export interface Partition {
-  /** The number. */
+  /** The ID of the partition. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The block device's number. */
+  /** The ID of the block device that contains the partition. */
   device_id: number;
-  /** Always `partition`. */
+  /** The device type. Always `partition`. */
   kind: string;
-  /** The UUID. */
+  /** The UUID of the partition. */
   uuid: string | null;
-  /** The path under `/dev`. */
+  /** The device path under `/dev`. */
   path: string;
-  /** The size, in bytes. */
+  /** The size of the partition, in bytes. */
   size: number;
-  /** Whether it carries the boot flag. */
+  /** Whether the partition has the boot flag. */
   bootable: boolean;
-  /** The filesystem on it. */
+  /** The filesystem on the partition. */
   filesystem: Filesystem | null;
-  /** What it is used for, in words. */
+  /** A human-readable summary of what the partition is used for. */
   used_for: string;
-  /** Tags. */
+  /** The tags of the partition. */
   tags: string[];
-  /** Whether a call that changes it found it as asked, so that nothing was done. */
+  /** `true` if the call that returned this partition changed nothing because it was already in the requested state. */
   unchanged: boolean;
-  /** Its path on the server; without a slash at the end. */
+  /** The API path of the partition, without a trailing slash. */
   resource_uri: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** The partitions of a block device. They can be changed while the machine is Ready or Allocated. */
+/** Manages the partitions of a block device. The machine must be Ready or Allocated to change them. */
 export class Partitions extends Calls {
   /** The system id. */
   declare readonly system_id: string;
   /** The device. */
   declare readonly device: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All partitions of the device.
+   * Lists all partitions of the device.
    *
-   * @throws `NOT_FOUND` if there is no such device.
+   * @throws `NOT_FOUND` if the device does not exist.
    */
   async list(call?: CallOptions): Promise<List<Partition>> {
     return this._list('Partitions.list', {}, {}, call);
   }
 
   /**
-   * One partition.
+   * Gets a partition.
    *
    * @throws `NOT_FOUND` if there is no such partition.
    */
@@ -78,16 +78,16 @@ export class Partitions extends Calls {
   }
 
   /**
-   * Adds a partition. Needs an administrator.
+   * Creates a partition. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if there is not so much room.
+   * @throws `BAD_REQUEST` if the device does not have enough free space.
    */
   async create(options?: CreatePartition & CallOptions, call?: CallOptions): Promise<Partition> {
     return this._value('Partitions.create', {}, options, call);
   }
 
   /**
-   * Deletes a partition. Answers whether there was one. Needs an administrator.
+   * Deletes a partition. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such partition.
    */
@@ -96,7 +96,7 @@ export class Partitions extends Calls {
   }
 
   /**
-   * Adds a tag. Needs an administrator.
+   * Adds a tag to a partition. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such partition.
    */
@@ -105,7 +105,7 @@ export class Partitions extends Calls {
   }
 
   /**
-   * Removes a tag. Needs an administrator.
+   * Removes a tag from a partition. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such partition.
    */
@@ -114,9 +114,9 @@ export class Partitions extends Calls {
   }
 
   /**
-   * Puts a filesystem on the partition. Needs the owner or an administrator.
+   * Formats a partition with a filesystem. Requires the owner or an administrator.
    *
-   * @throws `BAD_REQUEST` if it is a part of something.
+   * @throws `BAD_REQUEST` if the partition belongs to another device, such as a RAID.
    */
   async format(
     partition: number | Pick<Partition, 'id'>,
@@ -128,7 +128,8 @@ export class Partitions extends Calls {
   }
 
   /**
-   * Removes the filesystem. A partition without one is as asked already. Needs the owner or an administrator.
+   * Removes the filesystem from a partition. Has no effect if the partition is not formatted. Requires the owner or
+   * an administrator.
    *
    * @throws `NOT_FOUND` if there is no such partition.
    */
@@ -137,9 +138,9 @@ export class Partitions extends Calls {
   }
 
   /**
-   * Mounts the filesystem at a path, perhaps with options of `mount`. Needs the owner or an administrator.
+   * Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
    *
-   * @throws `BAD_REQUEST` if there is no filesystem, or something else is mounted there.
+   * @throws `BAD_REQUEST` if there is no filesystem or the mount point is already in use.
    */
   async mount(
     partition: number | Pick<Partition, 'id'>,
@@ -151,7 +152,7 @@ export class Partitions extends Calls {
   }
 
   /**
-   * Unmounts the filesystem. What is not mounted is as asked already. Needs the owner or an administrator.
+   * Unmounts the filesystem. Has no effect if it is not mounted. Requires the owner or an administrator.
    *
    * @throws `NOT_FOUND` if there is no such partition.
    */

@@ -1,43 +1,43 @@
 // Made by `make generate` from the definitions in maas-client.
 
-/** A way in which nodes are switched, such as `ipmi` or `redfish`. */
+/** A power driver that MAAS uses to power nodes on and off, such as `ipmi` or `redfish`. */
 export interface PowerType {
-  /** The name. */
+  /** The name of the power type. */
   name: string;
-  /** What it is, for people. */
+  /** A human-readable description of the power driver. */
   description: string;
-  /** `power` or `pod`. */
+  /** The driver type: `power`, or `pod` for a VM host driver. */
   driver_type: string;
-  /** Its parameters. */
+  /** The parameters that the power driver accepts. */
   fields: PowerTypeField[];
-  /** What must be installed on the rack controller. */
+  /** Packages that the driver needs but that are not installed on the rack controller. */
   missing_packages: string[];
-  /** Whether several nodes share a power controller. */
+  /** Whether one BMC of this type controls several nodes. */
   chassis: boolean;
-  /** Whether it can tell which nodes there are. */
+  /** Whether the driver can discover the nodes behind a BMC. */
   can_probe: boolean;
-  /** Whether it can tell if a node is on. */
+  /** Whether the driver can query a node's power state. */
   queryable: boolean;
-  /** What VM hosts of this type get if nothing is said. */
+  /** The default settings for VM hosts of this type. */
   defaults: Record<string, unknown>;
 }
 
-/** A parameter of a power type. */
+/** A parameter of a power driver. */
 export interface PowerTypeField {
-  /** The name, e.g. `power_address`. */
+  /** The name of the parameter, such as `power_address`. */
   name: string;
-  /** What it is, for people. */
+  /** The human-readable label of the parameter. */
   label: string;
-  /** Whether it must be given. */
+  /** Whether the parameter is required. */
   required: boolean;
-  /** What it holds, e.g. `string`, `password`, `choice`. */
+  /** The data type of the parameter, such as `string`, `password` or `choice`. */
   field_type: string;
-  /** The values to choose from, each with its label. */
+  /** The allowed values, each paired with its label. */
   choices: string[][];
-  /** What it is if nothing is said. */
+  /** The default value of the parameter. */
   default: unknown;
-  /** Whether it is the same for all nodes of a power controller (`bmc`) or not (`node`). */
+  /** Whether the parameter is shared by all nodes on a BMC (`bmc`) or is specific to one node (`node`). */
   scope: string;
-  /** Whether it is a password. */
+  /** Whether the parameter is a secret, such as a password. */
   secret: boolean;
 }

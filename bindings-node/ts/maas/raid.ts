@@ -5,108 +5,108 @@ import type { BlockDevice } from './block_device.js';
 import type { Partition } from './partition.js';
 
 /**
- * How a RAID spreads its data.
+ * A RAID level.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RaidLevel = {
-  /** Striped: fast, and gone with one disk. At least 2. */
+  /** Striping without redundancy. Requires at least 2 devices. */
   Raid0: 'raid-0',
-  /** Mirrored. At least 2. */
+  /** Mirroring. Requires at least 2 devices. */
   Raid1: 'raid-1',
-  /** One disk may fail. At least 3. */
+  /** Single parity, which tolerates one failed device. Requires at least 3 devices. */
   Raid5: 'raid-5',
-  /** Two disks may fail. At least 4. */
+  /** Double parity, which tolerates two failed devices. Requires at least 4 devices. */
   Raid6: 'raid-6',
-  /** Striped over mirrors. At least 3. */
+  /** Striping across mirrors. Requires at least 3 devices. */
   Raid10: 'raid-10',
 } as const;
 export type RaidLevel = (typeof RaidLevel)[keyof typeof RaidLevel];
 
-/** What a new RAID is made of. */
+/** The name and member devices of a new RAID. */
 export interface CreateRaid {
-  /** The name. MAAS refuses a new one without. */
+  /** The name of the RAID. Required when you create one. */
   name?: string | undefined;
-  /** The UUID. Default: a new one. */
+  /** The UUID of the RAID. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** The numbers of whole devices. */
+  /** The IDs of the block devices to include. */
   block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of partitions. */
+  /** The IDs of the partitions to include. */
   partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The numbers of devices that stand by. */
+  /** The IDs of the block devices to use as spares. */
   spare_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of partitions that stand by. */
+  /** The IDs of the partitions to use as spares. */
   spare_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A software RAID. */
 export interface Raid {
-  /** The number. */
+  /** The ID of the RAID. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The UUID. */
+  /** The UUID of the RAID. */
   uuid: string | null;
-  /** The name. */
+  /** The name of the RAID. */
   name: string;
-  /** How it spreads its data. */
+  /** The RAID level. */
   level: RaidLevel;
-  /** The devices that it is made of. */
+  /** The block devices and partitions that make up the RAID. */
   devices: (BlockDevice | Partition)[];
-  /** The devices that stand by. */
+  /** The spare devices of the RAID. */
   spare_devices: (BlockDevice | Partition)[];
-  /** The size, in bytes. */
+  /** The size of the RAID, in bytes. */
   size: number;
-  /** The size, in words. */
+  /** The size as human-readable text. */
   human_size: string;
-  /** The block device that it makes. */
+  /** The virtual block device that the RAID provides. */
   virtual_device: BlockDevice | null;
-  /** Whether more fields exist than are shown. */
+  /** Whether MAAS returned only some of this object's fields. */
   incomplete: boolean | null;
-  /** Its path on the server. */
+  /** The API path of the RAID. */
   resource_uri: string | null;
 }
 
-/** What to change of a RAID. */
+/** The fields to update on a RAID. */
 export interface UpdateRaid {
-  /** A new name. */
+  /** The new name of the RAID. */
   name?: string | undefined;
-  /** The UUID. */
+  /** The UUID of the RAID. */
   uuid?: string | undefined;
-  /** The numbers of devices to add. */
+  /** The IDs of the block devices to add. */
   add_block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of devices to remove. */
+  /** The IDs of the block devices to remove. */
   remove_block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of devices to add that stand by. */
+  /** The IDs of the block devices to add as spares. */
   add_spare_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of devices to remove that stand by. */
+  /** The IDs of the spare block devices to remove. */
   remove_spare_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of partitions to add. */
+  /** The IDs of the partitions to add. */
   add_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The numbers of partitions to remove. */
+  /** The IDs of the partitions to remove. */
   remove_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The numbers of partitions to add that stand by. */
+  /** The IDs of the partitions to add as spares. */
   add_spare_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The numbers of partitions to remove that stand by. */
+  /** The IDs of the spare partitions to remove. */
   remove_spare_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The software RAIDs of a node. They can be changed while the machine is Ready or Allocated. */
+/** Manages the software RAIDs of a node. The machine must be Ready or Allocated to change them. */
 export class Raids extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All RAIDs of the node.
+   * Lists all RAIDs of the node.
    *
    * @throws `NOT_FOUND` if there is no such raid.
    */
@@ -115,7 +115,7 @@ export class Raids extends Calls {
   }
 
   /**
-   * One RAID.
+   * Gets a RAID.
    *
    * @throws `NOT_FOUND` if there is no such raid.
    */
@@ -124,10 +124,10 @@ export class Raids extends Calls {
   }
 
   /**
-   * Makes a RAID of devices and partitions; its `virtual_device` is then formatted and mounted like a disk. Needs an
-   * administrator.
+   * Creates a RAID from block devices and partitions. You can then format and mount its `virtual_device` like a
+   * disk. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if there are too few, or one is in use.
+   * @throws `BAD_REQUEST` if there are too few devices or one is already in use.
    */
   create(
     level: RaidLevel | ({ level: RaidLevel } & CreateRaid & CallOptions),
@@ -144,7 +144,7 @@ export class Raids extends Calls {
   }
 
   /**
-   * Changes a RAID. Needs an administrator.
+   * Updates a RAID. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such raid.
    */
@@ -153,7 +153,7 @@ export class Raids extends Calls {
   }
 
   /**
-   * Takes a RAID apart. Answers whether there was one. Needs an administrator.
+   * Deletes a RAID. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such raid.
    */

@@ -1,17 +1,17 @@
 // Made by `make generate` from the definitions in maas-client.
 
-/** A partial object that stands for a whole one. */
+/** A reference to another MAAS object, containing only its identifying fields. */
 export interface Reference {
-  /** The number, if the object is known by one. */
+  /** The ID of the object, if it has a numeric ID. */
   id: number | null;
-  /** The system id, if the object is a node. */
+  /** The system ID, if the object is a node. */
   system_id: string | null;
-  /** The name. */
+  /** The name of the referenced object. */
   name: string | null;
-  /** The name without domain, if the object is a node. */
+  /** The hostname without the domain, if the object is a node. */
   hostname: string | null;
-  /** Its path on the server. */
+  /** The API path of the referenced object. */
   resource_uri: string | null;
-  /** Whether more fields exist than are shown. */
+  /** Whether MAAS returned only some of this object's fields. */
   incomplete: boolean | null;
 }

@@ -3,53 +3,53 @@
 import { type CallOptions, Calls, type List, named } from '../calls.js';
 import type { Subnet } from './subnet.js';
 
-/** What a new reservation has. */
+/** Optional settings for a new IP reservation. */
 export interface CreateReservedIp {
-  /** The number of the subnet. Default: the one that has the address. */
+  /** The ID of the subnet. Default: the subnet that contains the address. */
   subnet?: number | Pick<Subnet, 'id'> | undefined;
-  /** Free text. */
+  /** A comment on the IP reservation. */
   comment?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An address that MAAS's DHCP gives to one card only. */
+/** A reserved IP: a static DHCP lease for one MAC address. */
 export interface ReservedIp {
-  /** The number. */
+  /** The ID of the IP reservation. */
   id: number;
-  /** The address. */
+  /** The IP address. */
   ip: string;
-  /** The card's MAC address. */
+  /** The MAC address that the IP address is reserved for. */
   mac_address: string | null;
-  /** The subnet. */
+  /** The subnet that contains the IP reservation. */
   subnet: Subnet | null;
-  /** Free text. */
+  /** A comment on the IP reservation. */
   comment: string;
-  /** Its path on the server. */
+  /** The API path of the IP reservation. */
   resource_uri: string;
 }
 
-/** What to change of a reservation. */
+/** The fields to update on an IP reservation. */
 export interface UpdateReservedIp {
-  /** Free text. */
+  /** A comment on the IP reservation. */
   comment?: string | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Addresses that always go to the same card. */
+/** Manages reserved IPs (static DHCP leases for a MAC address). */
 export class ReservedIps extends Calls {
   /**
-   * All reservations. Needs version 3.6 or newer.
+   * Lists all IP reservations. Requires version 3.6 or later.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<ReservedIp>> {
     return this._list('ReservedIps.list', {}, {}, call);
   }
 
   /**
-   * One reservation. Needs version 3.6 or newer.
+   * Gets an IP reservation. Requires version 3.6 or later.
    *
    * @throws `NOT_FOUND` if there is no such reserved ip.
    */
@@ -58,9 +58,9 @@ export class ReservedIps extends Calls {
   }
 
   /**
-   * Reserves an address for the card with this MAC address. Needs an administrator. Needs version 3.6 or newer.
+   * Reserves an IP address for a MAC address. Requires an administrator. Requires version 3.6 or later.
    *
-   * @throws `BAD_REQUEST` if the address or the card has one already, or no subnet has the address.
+   * @throws `BAD_REQUEST` if the IP or MAC address already has a reservation, or no subnet contains the IP address.
    */
   create(given: ({ ip: string; mac_address: string } & CreateReservedIp & CallOptions)): Promise<ReservedIp>;
   create(ip: string, mac_address: string, options?: CreateReservedIp & CallOptions, call?: CallOptions): Promise<ReservedIp>;
@@ -74,7 +74,7 @@ export class ReservedIps extends Calls {
   }
 
   /**
-   * Changes a reservation. Needs an administrator. Needs version 3.6 or newer.
+   * Updates an IP reservation. Requires an administrator. Requires version 3.6 or later.
    *
    * @throws `NOT_FOUND` if there is no such reserved ip.
    */
@@ -83,7 +83,7 @@ export class ReservedIps extends Calls {
   }
 
   /**
-   * Ends a reservation. Answers whether there was one. Needs an administrator. Needs version 3.6 or newer.
+   * Deletes an IP reservation. Returns whether it existed. Requires an administrator. Requires version 3.6 or later.
    *
    * @throws `NOT_FOUND` if there is no such reserved ip.
    */

@@ -2,60 +2,60 @@
 
 import { type CallOptions, Calls, type List, named } from '../calls.js';
 
-/** Beside its name, what a new resource pool has. */
+/** Optional settings for a new resource pool. */
 export interface CreateResourcePool {
-  /** Free text. */
+  /** A description of the resource pool. */
   description?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A resource pool: machines set aside for a purpose. Each machine is in exactly one. */
+/** A resource pool: a group of machines set aside for a purpose. Each machine belongs to exactly one resource pool. */
 export interface ResourcePool {
-  /** The number. The default pool has 0. */
+  /** The ID of the resource pool. The default pool has ID 0. */
   id: number;
-  /** The unique name. */
+  /** The unique name of the resource pool. */
   name: string;
-  /** Free text. */
+  /** A description of the resource pool. */
   description: string;
-  /** Its path on the server. */
+  /** The API path of the resource pool. */
   resource_uri: string;
 }
 
-/** What to change of a resource pool. */
+/** The fields to update on a resource pool. */
 export interface UpdateResourcePool {
-  /** A new name. */
+  /** The new name of the resource pool. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the resource pool. */
   description?: string | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Resource pools. */
+/** Manages resource pools. */
 export class ResourcePools extends Calls {
   /**
-   * All resource pools that the user may see.
+   * Lists the resource pools that are visible to you.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<ResourcePool>> {
     return this._list('ResourcePools.list', {}, {}, call);
   }
 
   /**
-   * The resource pool of this number or name; 0 is the default pool. A name is looked up in the list.
+   * Gets a resource pool by ID or name. ID 0 is the default pool. A lookup by name lists all pools.
    *
-   * @throws `NOT_FOUND` if there is none that the user may see.
+   * @throws `NOT_FOUND` if you cannot see such a resource pool.
    */
   async get(pool: number | string | Pick<ResourcePool, 'id'>, call?: CallOptions): Promise<ResourcePool> {
     return this._value('ResourcePools.get', { pool }, {}, call);
   }
 
   /**
-   * Creates a resource pool. Needs an administrator.
+   * Creates a resource pool. Requires an administrator.
    *
-   * @throws `ALREADY_EXISTS` if the name is taken.
+   * @throws `ALREADY_EXISTS` if the name is in use.
    */
   create(
     name: string | ({ name: string } & CreateResourcePool & CallOptions),
@@ -72,18 +72,18 @@ export class ResourcePools extends Calls {
   }
 
   /**
-   * Changes a resource pool. Needs an administrator.
+   * Updates a resource pool. Requires an administrator.
    *
-   * @throws `NOT_FOUND` if there is none of this number.
+   * @throws `NOT_FOUND` if the resource pool does not exist.
    */
   async update(pool: number | Pick<ResourcePool, 'id'>, options?: UpdateResourcePool & CallOptions, call?: CallOptions): Promise<ResourcePool> {
     return this._value('ResourcePools.update', { pool }, options, call);
   }
 
   /**
-   * Deletes a resource pool. Answers whether there was one. Needs an administrator.
+   * Deletes a resource pool. Returns whether it existed. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` for the default pool and for one that has machines.
+   * @throws `BAD_REQUEST` if the pool is the default pool or still contains machines.
    */
   async delete(pool: number | Pick<ResourcePool, 'id'>, call?: CallOptions): Promise<boolean> {
     return this._value('ResourcePools.delete', { pool }, {}, call);

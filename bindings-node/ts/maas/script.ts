@@ -3,27 +3,27 @@
 import { type CallOptions, Calls, type List, type Many, definite, named } from '../calls.js';
 
 /**
- * What hardware something is about.
+ * The hardware category of a script or device.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const HardwareType = {
-  /** The whole node. */
+  /** The node as a whole. */
   Node: 'Node',
-  /** Processors. */
+  /** CPU hardware. */
   Cpu: 'CPU',
-  /** Memory. */
+  /** Memory (RAM) hardware. */
   Memory: 'Memory',
-  /** Disks. */
+  /** Storage hardware, such as disks. */
   Storage: 'Storage',
-  /** Network cards. */
+  /** Network hardware, such as NICs. */
   Network: 'Network',
-  /** Graphics cards. */
+  /** GPU hardware. */
   Gpu: 'GPU',
 } as const;
 export type HardwareType = (typeof HardwareType)[keyof typeof HardwareType];
 
-/** What calls take for a `HardwareType`: what people see, or the server's own name. */
+/** A `HardwareType` as an argument: either its display name or its name in the API. */
 export type HardwareTypeName =
   | HardwareType
   | 'node'
@@ -34,21 +34,21 @@ export type HardwareTypeName =
   | 'gpu';
 
 /**
- * What may run beside a script.
+ * Whether a script can run in parallel with other scripts.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ScriptParallel = {
-  /** Nothing. */
+  /** The script runs alone. */
   Disabled: 'Disabled',
-  /** The same script for other hardware. */
+  /** The script can run in parallel with instances of itself for other devices. */
   Instance: 'Run along other instances of this script',
-  /** Any script. */
+  /** The script can run in parallel with any other script. */
   Any: 'Run along any other script.',
 } as const;
 export type ScriptParallel = (typeof ScriptParallel)[keyof typeof ScriptParallel];
 
-/** What calls take for a `ScriptParallel`: what people see, or the server's own name. */
+/** A `ScriptParallel` as an argument: either its display name or its name in the API. */
 export type ScriptParallelName =
   | ScriptParallel
   | 'disabled'
@@ -56,23 +56,23 @@ export type ScriptParallelName =
   | 'any';
 
 /**
- * When a script runs.
+ * The phase in which a script runs.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ScriptType = {
-  /** While a machine is commissioned. */
+  /** Runs during commissioning. */
   Commissioning: 'Commissioning script',
-  /** While hardware is tested. */
+  /** Runs during hardware testing. */
   Testing: 'Testing script',
-  /** Before a machine is released (MAAS 3.5 or newer). */
+  /** Runs before a machine is released (MAAS 3.5 or newer). */
   Release: 'Release script',
-  /** While a machine is deployed (MAAS 3.8 or newer). */
+  /** Runs during deployment (MAAS 3.8 or newer). */
   Deployment: 'Deployment script',
 } as const;
 export type ScriptType = (typeof ScriptType)[keyof typeof ScriptType];
 
-/** What calls take for a `ScriptType`: what people see, or the server's own name. */
+/** A `ScriptType` as an argument: either its display name or its name in the API. */
 export type ScriptTypeName =
   | ScriptType
   | 'commissioning'
@@ -80,175 +80,175 @@ export type ScriptTypeName =
   | 'release'
   | 'deployment';
 
-/** A commissioning script as it was shown before MAAS 2.3. */
+/** A commissioning script in the legacy format used before MAAS 2.3. */
 export interface CommissioningScript {
-  /** The name. */
+  /** The name of the commissioning script. */
   name: string;
-  /** The text, in base64. */
+  /** The script content, base64-encoded. */
   content: string;
-  /** What to use instead. */
+  /** A deprecation notice that names the API to use instead. */
   deprecated: string;
-  /** Its path on the server; without a slash at the end. */
+  /** The API path of the commissioning script, without a trailing slash. */
   resource_uri: string;
 }
 
-/** Beside name and text, what a new script has. What its text says in its head wins. */
+/** Optional settings for a new script. Metadata embedded in the script's header takes precedence. */
 export interface CreateScript {
-  /** The title. */
+  /** The display title of the script. */
   title?: string | undefined;
-  /** Free text. */
+  /** A description of the script. */
   description?: string | undefined;
-  /** Tags, by which it can be chosen. */
+  /** Tags that can be used to select the script. */
   tags?: Many<string> | undefined;
-  /** When it runs. */
+  /** The phase in which the script runs. */
   kind?: ScriptTypeName | undefined;
-  /** What hardware it is for. */
+  /** The hardware category that the script applies to. */
   hardware_type?: HardwareTypeName | undefined;
-  /** What may run beside it. */
+  /** Whether the script can run in parallel with other scripts. */
   parallel?: ScriptParallelName | undefined;
-  /** The longest time it may take, in seconds. */
+  /** The script's time limit, in seconds. */
   time_limit?: number | undefined;
-  /** Whether it destroys data. */
+  /** Whether the script destroys data. */
   destructive?: boolean | undefined;
-  /** What to say of this text. */
+  /** A comment on this revision of the script. */
   comment?: string | undefined;
-  /** The hardware that it is for, as modalias or PCI or USB numbers. */
+  /** The hardware that the script applies to, as modalias strings or PCI or USB IDs. */
   for_hardware?: Many<string> | undefined;
-  /** Whether it may restart the machine. */
+  /** Whether the script may reboot the machine. */
   may_reboot?: boolean | undefined;
-  /** Whether commissioning begins again after it. */
+  /** Whether commissioning runs again after the script. */
   recommission?: boolean | undefined;
-  /** Whether it runs with the network as configured. */
+  /** Whether the machine's network configuration is applied before the script runs. */
   apply_configured_networking?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A script that runs on machines. */
+/** A script that MAAS runs on machines, for example during commissioning or testing. */
 export interface Script {
-  /** The number. */
+  /** The ID of the script. */
   id: number;
-  /** The unique name. */
+  /** The unique name of the script. */
   name: string;
-  /** The title. */
+  /** The display title of the script. */
   title: string;
-  /** Free text. */
+  /** A description of the script. */
   description: string;
-  /** When it runs. */
+  /** The phase in which the script runs. */
   kind: ScriptType;
-  /** The same as the server shows it. */
+  /** The display name of `kind`. */
   type_name: string;
-  /** What hardware it is for. */
+  /** The hardware category that the script applies to. */
   hardware_type: HardwareType;
-  /** The same as the server shows it. */
+  /** The display name of `hardware_type`. */
   hardware_type_name: string;
-  /** Tags, by which it can be chosen. */
+  /** Tags that can be used to select the script. */
   tags: string[];
-  /** What may run beside it. */
+  /** Whether the script can run in parallel with other scripts. */
   parallel: ScriptParallel;
-  /** The same as the server shows it. */
+  /** The display name of `parallel`. */
   parallel_name: string;
-  /** What it tells beside its output, by name. */
+  /** The definitions of the results that the script reports, keyed by name. */
   results: unknown;
-  /** What it takes, by name. */
+  /** The parameters that the script accepts, keyed by name. */
   parameters: Record<string, unknown>;
-  /** What is installed before it runs, by kind. */
+  /** The packages to install before the script runs, keyed by package source. */
   packages: Record<string, unknown>;
-  /** The longest time it may take, as `H:MM:SS`. */
+  /** The script's time limit, as `H:MM:SS`. */
   timeout: string;
-  /** Whether it destroys data. */
+  /** Whether the script destroys data. */
   destructive: boolean;
-  /** Whether it comes with MAAS. */
+  /** Whether the script is built into MAAS. */
   default: boolean;
-  /** The hardware that it is for, as modalias or PCI or USB numbers. */
+  /** The hardware that the script applies to, as modalias strings or PCI or USB IDs. */
   for_hardware: string[];
-  /** Whether it may restart the machine. */
+  /** Whether the script may reboot the machine. */
   may_reboot: boolean;
-  /** Whether commissioning begins again after it. */
+  /** Whether commissioning runs again after the script. */
   recommission: boolean;
-  /** Whether it runs with the network as configured. */
+  /** Whether the machine's network configuration is applied before the script runs. */
   apply_configured_networking: boolean;
-  /** Its texts, the newest first. */
+  /** The revisions of the script, newest first. */
   history: ScriptRevision[];
-  /** Its path on the server; without a slash at the end. */
+  /** The API path of the script, without a trailing slash. */
   resource_uri: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: ScriptType;
 }
 
-/** Which scripts to list. */
+/** A filter for listing scripts. */
 export interface ScriptFilter {
-  /** When they run. */
+  /** Only scripts that run in this phase. */
   kind?: ScriptTypeName;
-  /** What hardware they are for. */
+  /** Only scripts for this hardware category. */
   hardware_type?: HardwareTypeName;
-  /** Whether to add their texts. */
+  /** Whether to include the script content. */
   include_script?: boolean;
-  /** Names and tags. */
+  /** Only scripts with these names or tags. */
   filters?: Many<string>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An earlier text of a script. */
+/** A revision of a script's content. */
 export interface ScriptRevision {
-  /** The number. */
+  /** The ID of the revision. */
   id: number;
-  /** What was said of it. */
+  /** The comment on this revision. */
   comment: string | null;
-  /** When it came. */
+  /** When the revision was created. */
   created: string | null;
-  /** The text in base64, if it was asked for. */
+  /** The base64-encoded script content, if requested. */
   data: string | null;
 }
 
-/** What to change of a script. */
+/** The fields to update on a script. */
 export interface UpdateScript {
-  /** A new text; the old one stays in its history. */
+  /** The new content. The previous content stays in the revision history. */
   script?: string | undefined;
-  /** The title. */
+  /** The display title of the script. */
   title?: string | undefined;
-  /** Free text. */
+  /** A description of the script. */
   description?: string | undefined;
-  /** Tags, by which it can be chosen. */
+  /** Tags that can be used to select the script. */
   tags?: Many<string> | undefined;
-  /** When it runs. */
+  /** The phase in which the script runs. */
   kind?: ScriptTypeName | undefined;
-  /** What hardware it is for. */
+  /** The hardware category that the script applies to. */
   hardware_type?: HardwareTypeName | undefined;
-  /** What may run beside it. */
+  /** Whether the script can run in parallel with other scripts. */
   parallel?: ScriptParallelName | undefined;
-  /** The longest time it may take, in seconds. */
+  /** The script's time limit, in seconds. */
   time_limit?: number | undefined;
-  /** Whether it destroys data. */
+  /** Whether the script destroys data. */
   destructive?: boolean | undefined;
-  /** What to say of the new text. */
+  /** A comment on the new revision of the script. */
   comment?: string | undefined;
-  /** The hardware that it is for, as modalias or PCI or USB numbers. */
+  /** The hardware that the script applies to, as modalias strings or PCI or USB IDs. */
   for_hardware?: Many<string> | undefined;
-  /** Whether it may restart the machine. */
+  /** Whether the script may reboot the machine. */
   may_reboot?: boolean | undefined;
-  /** Whether commissioning begins again after it. */
+  /** Whether commissioning runs again after the script. */
   recommission?: boolean | undefined;
-  /** Whether it runs with the network as configured. */
+  /** Whether the machine's network configuration is applied before the script runs. */
   apply_configured_networking?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Commissioning scripts as before MAAS 2.3; `Scripts` has replaced them. */
+/** Manages commissioning scripts through the legacy API from before MAAS 2.3. Use `Scripts` instead. */
 export class CommissioningScripts extends Calls {
   /**
-   * The names of all commissioning scripts. Needs an administrator.
+   * Lists the names of all commissioning scripts. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<string[]> {
     return this._value('CommissioningScripts.list', {}, {}, call);
   }
 
   /**
-   * The text of a script. Needs an administrator.
+   * Gets the content of a commissioning script. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such commissioning script.
    */
@@ -257,16 +257,16 @@ export class CommissioningScripts extends Calls {
   }
 
   /**
-   * Creates a script. Needs an administrator.
+   * Creates a commissioning script. Requires an administrator.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(name: string, content: string | Uint8Array, call?: CallOptions): Promise<CommissioningScript> {
     return this._value('CommissioningScripts.create', { name, content }, {}, call);
   }
 
   /**
-   * Changes the text of a script. Needs an administrator.
+   * Replaces the content of a commissioning script. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such commissioning script.
    */
@@ -275,7 +275,7 @@ export class CommissioningScripts extends Calls {
   }
 
   /**
-   * Deletes a script. Answers whether there was one. Needs an administrator.
+   * Deletes a commissioning script. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such commissioning script.
    */
@@ -284,19 +284,19 @@ export class CommissioningScripts extends Calls {
   }
 }
 
-/** Scripts that run while machines are commissioned, tested or released. */
+/** Manages the scripts that run during commissioning, testing and release. */
 export class Scripts extends Calls {
   /**
-   * The scripts that the filter lets through.
+   * Lists the scripts that match the filter.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: ScriptFilter & CallOptions, call?: CallOptions): Promise<List<Script>> {
     return this._list('Scripts.list', {}, definite(filter), call);
   }
 
   /**
-   * One script, perhaps with the texts of its history.
+   * Gets a script. Set `include_script` to include the content of its revisions.
    *
    * @throws `NOT_FOUND` if there is no such script.
    */
@@ -309,9 +309,9 @@ export class Scripts extends Calls {
   }
 
   /**
-   * Creates a script with this text. Needs an administrator.
+   * Creates a script with the given content. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if the name is taken, or the text is no script.
+   * @throws `BAD_REQUEST` if the name is in use or the content is not a valid script.
    */
   create(given: ({ name: string; script: string } & CreateScript & CallOptions)): Promise<Script>;
   create(name: string, script: string, options?: CreateScript & CallOptions, call?: CallOptions): Promise<Script>;
@@ -325,7 +325,7 @@ export class Scripts extends Calls {
   }
 
   /**
-   * Changes a script. Needs an administrator.
+   * Updates a script. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such script.
    */
@@ -334,16 +334,16 @@ export class Scripts extends Calls {
   }
 
   /**
-   * Deletes a script. Answers whether there was one. Needs an administrator.
+   * Deletes a script. Returns whether it existed. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if it comes with MAAS.
+   * @throws `BAD_REQUEST` if the script is built into MAAS.
    */
   async delete(script: string | Pick<Script, 'name'>, call?: CallOptions): Promise<boolean> {
     return this._value('Scripts.delete', { script }, {}, call);
   }
 
   /**
-   * The text of a script, or that of a revision.
+   * Downloads the content of a script or of one of its revisions.
    *
    * @throws `NOT_FOUND` if there is no such script.
    */
@@ -356,7 +356,8 @@ export class Scripts extends Calls {
   }
 
   /**
-   * Goes back to an earlier text: to the revision of this number, or so many steps (`-1`). Needs an administrator.
+   * Reverts a script to an earlier revision. `to` is a revision ID, or a negative number of steps such as `-1`.
+   * Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such script.
    */
@@ -365,7 +366,7 @@ export class Scripts extends Calls {
   }
 
   /**
-   * Adds a tag. Needs an administrator.
+   * Adds a tag to a script. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such script.
    */
@@ -374,7 +375,7 @@ export class Scripts extends Calls {
   }
 
   /**
-   * Removes a tag. Needs an administrator.
+   * Removes a tag from a script. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such script.
    */

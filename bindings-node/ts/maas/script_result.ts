@@ -6,25 +6,25 @@ import type { Reference } from './reference.js';
 import type { HardwareTypeName } from './script.js';
 
 /**
- * What a set of scripts was run for.
+ * The phase that a set of script results belongs to.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ResultType = {
-  /** Commissioning. */
+  /** Results of commissioning. */
   Commissioning: 'Commissioning',
-  /** Installation of an operating system. */
+  /** Results of installing the operating system. */
   Installation: 'Installation',
-  /** Hardware tests. */
+  /** Results of hardware tests. */
   Testing: 'Testing',
-  /** Release. */
+  /** Results of release scripts. */
   Release: 'Release',
-  /** Deployment (MAAS 3.8 or newer). */
+  /** Results of deployment scripts (MAAS 3.8 or newer). */
   Deployment: 'Deployment',
 } as const;
 export type ResultType = (typeof ResultType)[keyof typeof ResultType];
 
-/** What calls take for a `ResultType`: what people see, or the server's own name. */
+/** A `ResultType` as an argument: either its display name or its name in the API. */
 export type ResultTypeName =
   | ResultType
   | 'commissioning'
@@ -33,176 +33,176 @@ export type ResultTypeName =
   | 'release'
   | 'deployment';
 
-/** What to download of a result. */
+/** Selects which script output to download, and in which format. */
 export interface DownloadResult {
-  /** What hardware the scripts are for. */
+  /** Only results of scripts for this hardware category. */
   hardware_type?: HardwareTypeName;
-  /** Names and tags of scripts, and names of hardware such as `sda`. */
+  /** Only results that match these script names, script tags or device names, such as `sda`. */
   filters?: Many<string>;
-  /** `combined` (the default), `stdout`, `stderr`, `result` or `all`. */
+  /** The output to download: `combined` (the default), `stdout`, `stderr`, `result` or `all`. */
   output?: string;
-  /** `txt` (the default) or `tar.xz`. */
+  /** The download format: `txt` (the default) or `tar.xz`. */
   filetype?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The result of a script, as it was shown before MAAS 2.3. */
+/** A script result in the legacy format used before MAAS 2.3. */
 export interface NodeResult {
-  /** The number. */
+  /** The ID of the result. */
   id: number;
   /** The script's name. */
   name: string;
-  /** The exit status. */
+  /** The exit status of the script. */
   script_result: number;
-  /** 0 for commissioning, 1 for installation, 2 for tests. */
+  /** The phase that the script ran in: 0 for commissioning, 1 for installation, 2 for testing. */
   result_type: number;
-  /** The node. */
+  /** The node that the script ran on. */
   node: Reference | null;
-  /** What it wrote, in base64. */
+  /** The script's output, base64-encoded. */
   data: string;
-  /** When it came. */
+  /** When the result was created. */
   created: string | null;
-  /** When it last changed. */
+  /** When the result was last modified. */
   updated: string | null;
-  /** Its path on the server. */
+  /** The API path of the result. */
   resource_uri: string;
 }
 
-/** Which of these results to list. */
+/** A filter for listing results. */
 export interface NodeResultFilter {
-  /** The node's system id. */
+  /** Only results for nodes with these system IDs. */
   system_id?: Many<string | Pick<Machine, 'system_id'>>;
-  /** The script's name. */
+  /** Only results of scripts with these names. */
   name?: Many<string>;
-  /** 0 for commissioning, 1 for installation, 2 for tests. */
+  /** Only results from this phase: 0 for commissioning, 1 for installation, 2 for testing. */
   result_type?: number;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The result of one script. */
 export interface ScriptResult {
-  /** The number. */
+  /** The ID of the script result. */
   id: number;
   /** The script's name. */
   name: string;
-  /** How it ended. */
+  /** The status of the script run. */
   status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `status`. */
   status_name: string;
-  /** The exit status. */
+  /** The exit status of the script. */
   exit_status: number | null;
-  /** When it was made. */
+  /** When the result was created. */
   created: string | null;
-  /** When it last changed. */
+  /** When the script result was last modified. */
   updated: string | null;
-  /** When it began. */
+  /** When the script started. */
   started: string | null;
-  /** When it ended. */
+  /** When the script finished. */
   ended: string | null;
-  /** How long it took, as `H:MM:SS`. */
+  /** The run time, as `H:MM:SS`. */
   runtime: string;
-  /** How long such a run takes as a rule, as `H:MM:SS`. */
+  /** The estimated run time, as `H:MM:SS`. */
   estimated_runtime: string;
-  /** When it began, in seconds since 1970. */
+  /** When the script started, as a Unix timestamp in seconds. */
   starttime: number | null;
-  /** When it ended, in seconds since 1970. */
+  /** When the script finished, as a Unix timestamp in seconds. */
   endtime: number | null;
-  /** What it was given, by name. */
+  /** The parameters that the script ran with, keyed by name. */
   parameters: Record<string, unknown>;
-  /** The script's number. */
+  /** The ID of the script. */
   script_id: number | null;
-  /** The number of the script's revision. */
+  /** The ID of the script revision that ran. */
   script_revision_id: number | null;
-  /** Whether its failure does not count. */
+  /** Whether a failure of this script is suppressed (ignored). */
   suppressed: boolean;
-  /** Everything it wrote, in base64, if it was asked for. */
+  /** The combined stdout and stderr, base64-encoded. Set only if output was requested. */
   output: string | null;
-  /** What it wrote to its standard output, in base64, if it was asked for. */
+  /** The standard output, base64-encoded. Set only if output was requested. */
   stdout: string | null;
-  /** What it wrote to its standard error, in base64, if it was asked for. */
+  /** The standard error output, base64-encoded. Set only if output was requested. */
   stderr: string | null;
-  /** The results that it wrote in YAML, in base64, if it was asked for. */
+  /** The script's YAML results, base64-encoded. Set only if output was requested. */
   result: string | null;
 }
 
-/** Which results to list. */
+/** A filter for listing script results. */
 export interface ScriptResultFilter {
-  /** What the scripts were run for. */
+  /** Only results from this phase, such as commissioning or testing. */
   kind?: ResultTypeName;
-  /** What hardware they are for. */
+  /** Only results of scripts for this hardware category. */
   hardware_type?: HardwareTypeName;
-  /** Whether to add what they wrote. */
+  /** Whether to include the scripts' output. */
   include_output?: boolean;
-  /** Names and tags of scripts, and names of hardware such as `sda`. */
+  /** Only results that match these script names, script tags or device names, such as `sda`. */
   filters?: Many<string>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which parts of one result to read. */
+/** Selects which script results of a script set to return. */
 export interface ScriptResultParts {
-  /** What hardware the scripts are for. */
+  /** Only results of scripts for this hardware category. */
   hardware_type?: HardwareTypeName;
-  /** Whether to add what they wrote. */
+  /** Whether to include the scripts' output. */
   include_output?: boolean;
-  /** Names and tags of scripts, and names of hardware such as `sda`. */
+  /** Only results that match these script names, script tags or device names, such as `sda`. */
   filters?: Many<string>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The results of scripts that ran together. */
 export interface ScriptSet {
-  /** The number. */
+  /** The ID of the script set. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** What it was run for. */
+  /** The phase that the scripts ran in, such as commissioning or testing. */
   kind: ResultType;
-  /** The same as the server shows it. */
+  /** The display name of `kind`. */
   type_name: string;
-  /** How it ended: as the worst of its scripts. */
+  /** The overall status, which is the worst status of any script in the set. */
   status: ScriptStatus;
-  /** The same as the server shows it. */
+  /** The display name of `status`. */
   status_name: string;
-  /** When it began. */
+  /** When the first script started. */
   started: string | null;
-  /** When it ended. */
+  /** When the last script finished. */
   ended: string | null;
-  /** How long it took, as `H:MM:SS`. */
+  /** The run time, as `H:MM:SS`. */
   runtime: string;
-  /** When the machine was last heard of. */
+  /** When the machine last contacted MAAS during the run. */
   last_ping: string | null;
   /** The result of each script. */
   results: ScriptResult[];
-  /** Its path on the server. */
+  /** The API path of the script set. */
   resource_uri: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: ResultType;
 }
 
-/** Which results to change, and how. */
+/** Selects script results and sets whether their failures are suppressed. */
 export interface UpdateScriptResult {
-  /** Whether failures do not count. */
+  /** Whether to suppress (ignore) failures of the selected scripts. */
   suppressed?: boolean | undefined;
-  /** What hardware the scripts are for. */
+  /** Only results of scripts for this hardware category. */
   hardware_type?: HardwareTypeName | undefined;
-  /** Whether to answer what they wrote. */
+  /** Whether to include the scripts' output in the response. */
   include_output?: boolean | undefined;
-  /** Names and tags of scripts, and names of hardware such as `sda`. */
+  /** Only results that match these script names, script tags or device names, such as `sda`. */
   filters?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The results of scripts, as they were shown before MAAS 2.3; `ScriptResults` has replaced it. */
+/** Reads script results through the legacy API from before MAAS 2.3. Use `ScriptResults` instead. */
 export class NodeResults extends Calls {
   /**
-   * The results of commissioning and other scripts.
+   * Lists the results of commissioning and other scripts.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: NodeResultFilter & CallOptions, call?: CallOptions): Promise<List<NodeResult>> {
     return this._list('NodeResults.list', {}, definite(filter), call);
@@ -210,20 +210,20 @@ export class NodeResults extends Calls {
 }
 
 /**
- * The results of the scripts of a machine. A result is named by its number, or `current-commissioning`,
+ * Manages the script results of a node. Identify a script set by ID, or as `current-commissioning`,
  * `current-testing` or `current-installation`.
  */
 export class ScriptResults extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All results that the filter lets through, the newest first.
+   * Lists the script sets that match the filter, newest first.
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */
@@ -232,7 +232,7 @@ export class ScriptResults extends Calls {
   }
 
   /**
-   * One result.
+   * Gets a set of script results.
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */
@@ -241,7 +241,7 @@ export class ScriptResults extends Calls {
   }
 
   /**
-   * Lets failures count or not. Needs an administrator.
+   * Sets whether failed script results are suppressed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */
@@ -250,16 +250,16 @@ export class ScriptResults extends Calls {
   }
 
   /**
-   * Deletes a result. Answers whether there was one. Needs an administrator.
+   * Deletes a set of script results. Returns whether it existed. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if it is the current one.
+   * @throws `BAD_REQUEST` if it is the node's current script set.
    */
   async delete(result: number | string | Pick<ScriptSet, 'id'>, call?: CallOptions): Promise<boolean> {
     return this._value('ScriptResults.delete', { result }, {}, call);
   }
 
   /**
-   * What the scripts wrote, as text or as an archive.
+   * Downloads script output as text or as an archive.
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */

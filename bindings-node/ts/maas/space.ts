@@ -4,53 +4,53 @@ import { type CallOptions, Calls, type List, named } from '../calls.js';
 import type { Subnet } from './subnet.js';
 import type { Vlan } from './vlan.js';
 
-/** Beside its name, what a new space has. */
+/** Optional settings for a new space. */
 export interface CreateSpace {
-  /** Free text. */
+  /** A description of the space. */
   description?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A space: VLANs whose subnets may reach each other. */
+/** A space: a group of VLANs whose subnets can communicate with each other. */
 export interface Space {
-  /** The number; -1 stands for all VLANs without a space. */
+  /** The ID of the space. -1 is the placeholder for VLANs that are in no space. */
   id: number;
-  /** The name. */
+  /** The name of the space. */
   name: string;
-  /** Free text. */
+  /** A description of the space. */
   description: string;
-  /** Its VLANs. */
+  /** The VLANs of the space. */
   vlans: Vlan[];
-  /** Their subnets. */
+  /** The subnets in the space. */
   subnets: Subnet[];
-  /** Its path on the server. */
+  /** The API path of the space. */
   resource_uri: string;
 }
 
-/** What to change of a space. */
+/** The fields to update on a space. */
 export interface UpdateSpace {
-  /** A new name. */
+  /** The new name of the space. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the space. */
   description?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Spaces. One is named by its number or its name. */
+/** Manages network spaces. Identify a space by ID or name. */
 export class Spaces extends Calls {
   /**
-   * All spaces, and one for the VLANs without any.
+   * Lists all spaces, including a placeholder for VLANs that are in no space.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Space>> {
     return this._list('Spaces.list', {}, {}, call);
   }
 
   /**
-   * One space.
+   * Gets a space.
    *
    * @throws `NOT_FOUND` if there is no such space.
    */
@@ -59,7 +59,7 @@ export class Spaces extends Calls {
   }
 
   /**
-   * Creates a space. Needs an administrator.
+   * Creates a space. Requires an administrator.
    *
    * @throws `BAD_REQUEST` for a reserved name such as `space-1` or `undefined`.
    */
@@ -78,7 +78,7 @@ export class Spaces extends Calls {
   }
 
   /**
-   * Changes a space. Needs an administrator.
+   * Updates a space. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such space.
    */
@@ -87,8 +87,8 @@ export class Spaces extends Calls {
   }
 
   /**
-   * Deletes a space, also one in use: its VLANs then have none. Answers whether there was one. Needs an
-   * administrator.
+   * Deletes a space, even if it is in use. Its VLANs are left without a space. Returns whether it existed. Requires
+   * an administrator.
    *
    * @throws `NOT_FOUND` if there is no such space.
    */

@@ -2,31 +2,31 @@
 
 import { type CallOptions, Calls, type List } from '../calls.js';
 
-/** A public SSH key. Machines that its user deploys accept it. */
+/** An SSH public key. MAAS installs it on the machines that its owner deploys. */
 export interface SshKey {
-  /** The number. */
+  /** The ID of the SSH key. */
   id: number;
-  /** The key, as in `authorized_keys`. */
+  /** The public key, in `authorized_keys` format. */
   key: string;
-  /** Where it was imported from, e.g. `lp:name`; empty if it was uploaded. */
+  /** The account that the key was imported from, such as `lp:name`. Empty if the key was uploaded. */
   keysource: string;
-  /** Its path on the server. */
+  /** The API path of the SSH key. */
   resource_uri: string;
 }
 
-/** The user's own SSH keys. */
+/** Manages the current user's SSH keys. */
 export class SshKeys extends Calls {
   /**
-   * All keys of the user.
+   * Lists your SSH keys.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<SshKey>> {
     return this._list('SshKeys.list', {}, {}, call);
   }
 
   /**
-   * One key.
+   * Gets an SSH key.
    *
    * @throws `NOT_FOUND` if there is no such ssh key.
    */
@@ -35,27 +35,28 @@ export class SshKeys extends Calls {
   }
 
   /**
-   * Adds a public key, as in `authorized_keys`.
+   * Adds an SSH public key in `authorized_keys` format.
    *
-   * @throws `BAD_REQUEST` if it is no public key, `ALREADY_EXISTS` if the user has it already.
+   * @throws `BAD_REQUEST` if the key is invalid. `ALREADY_EXISTS` if you have already added it.
    */
   async create(key: string, call?: CallOptions): Promise<SshKey> {
     return this._value('SshKeys.create', { key }, {}, call);
   }
 
   /**
-   * Imports the keys of an account at Launchpad (`lp:name`) or GitHub (`gh:name`). The server must reach it.
+   * Imports SSH keys from a Launchpad (`lp:name`) or GitHub (`gh:name`) account. MAAS must be able to reach that
+   * service.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async importFrom(keysource: string, call?: CallOptions): Promise<List<SshKey>> {
     return this._list('SshKeys.import_from', { keysource }, {}, call);
   }
 
   /**
-   * Removes a key. Answers whether there was one.
+   * Deletes an SSH key. Returns whether it existed.
    *
-   * @throws `FORBIDDEN` if it is another user's.
+   * @throws `FORBIDDEN` if the key belongs to another user.
    */
   async delete(ssh_key: number | Pick<SshKey, 'id'>, call?: CallOptions): Promise<boolean> {
     return this._value('SshKeys.delete', { ssh_key }, {}, call);

@@ -2,29 +2,29 @@
 
 import { type CallOptions, Calls, type List } from '../calls.js';
 
-/** An X.509 certificate. Windows machines that its user deploys accept it. */
+/** An X.509 certificate that grants access to the Windows machines that its owner deploys. */
 export interface SslKey {
-  /** The number. */
+  /** The ID of the SSL key. */
   id: number;
-  /** The certificate, in PEM. */
+  /** The PEM-encoded certificate. */
   key: string;
-  /** Its path on the server. */
+  /** The API path of the SSL key. */
   resource_uri: string;
 }
 
-/** The user's own SSL keys. */
+/** Manages the current user's SSL keys. */
 export class SslKeys extends Calls {
   /**
-   * All keys of the user.
+   * Lists your SSL keys.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<SslKey>> {
     return this._list('SslKeys.list', {}, {}, call);
   }
 
   /**
-   * One key.
+   * Gets an SSL key.
    *
    * @throws `NOT_FOUND` if there is no such ssl key.
    */
@@ -33,18 +33,18 @@ export class SslKeys extends Calls {
   }
 
   /**
-   * Adds a certificate, in PEM.
+   * Adds a PEM-encoded X.509 certificate.
    *
-   * @throws `BAD_REQUEST` if it is no certificate, `ALREADY_EXISTS` if the user has it already.
+   * @throws `BAD_REQUEST` if the certificate is invalid. `ALREADY_EXISTS` if you have already added it.
    */
   async create(key: string, call?: CallOptions): Promise<SslKey> {
     return this._value('SslKeys.create', { key }, {}, call);
   }
 
   /**
-   * Removes a key. Answers whether there was one.
+   * Deletes an SSL key. Returns whether it existed.
    *
-   * @throws `FORBIDDEN` if it is another user's.
+   * @throws `FORBIDDEN` if the key belongs to another user.
    */
   async delete(ssl_key: number | Pick<SslKey, 'id'>, call?: CallOptions): Promise<boolean> {
     return this._value('SslKeys.delete', { ssl_key }, {}, call);

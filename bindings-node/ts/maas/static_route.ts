@@ -3,57 +3,57 @@
 import { type CallOptions, Calls, type List } from '../calls.js';
 import type { Subnet } from './subnet.js';
 
-/** Beside its ends, what a new route has. */
+/** Optional settings for a new static route. */
 export interface CreateStaticRoute {
-  /** The weight; smaller ones win. */
+  /** The route metric. Routes with lower values are preferred. */
   metric?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A route that machines on one subnet get to another. */
+/** A static route that MAAS configures on the machines in a subnet. */
 export interface StaticRoute {
-  /** The number. */
+  /** The ID of the static route. */
   id: number;
-  /** Machines with an address on this subnet get the route. */
+  /** The source subnet. Machines with an address in this subnet get the route. */
   source: Subnet | null;
-  /** Where it leads. */
+  /** The destination subnet. */
   destination: Subnet | null;
   /** The gateway's address on the source subnet. */
   gateway_ip: string;
-  /** The weight; smaller ones win. */
+  /** The route metric. Routes with lower values are preferred. */
   metric: number;
-  /** Its path on the server. */
+  /** The API path of the static route. */
   resource_uri: string;
 }
 
-/** What to change of a route. */
+/** The fields to update on a static route. */
 export interface UpdateStaticRoute {
-  /** The subnet whose machines get it. */
+  /** The source subnet. Machines with an address in this subnet get the route. */
   source?: number | string | Pick<Subnet, 'id'> | undefined;
-  /** The subnet to which it leads. */
+  /** The destination subnet. */
   destination?: number | string | Pick<Subnet, 'id'> | undefined;
   /** The gateway's address on the source subnet. */
   gateway_ip?: string | undefined;
-  /** The weight; smaller ones win. */
+  /** The route metric. Routes with lower values are preferred. */
   metric?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Routes that machines get beside the default one. */
+/** Manages static routes between subnets. */
 export class StaticRoutes extends Calls {
   /**
-   * All routes.
+   * Lists all static routes.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<StaticRoute>> {
     return this._list('StaticRoutes.list', {}, {}, call);
   }
 
   /**
-   * One route.
+   * Gets a static route.
    *
    * @throws `NOT_FOUND` if there is no such static route.
    */
@@ -62,7 +62,8 @@ export class StaticRoutes extends Calls {
   }
 
   /**
-   * Creates a route from one subnet to another by way of a gateway on the first. Needs an administrator.
+   * Creates a static route from a source subnet to a destination subnet. The gateway must be in the source subnet.
+   * Requires an administrator.
    *
    * @throws `BAD_REQUEST` if the gateway is not on the source subnet.
    */
@@ -77,7 +78,7 @@ export class StaticRoutes extends Calls {
   }
 
   /**
-   * Changes a route. Needs an administrator.
+   * Updates a static route. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such static route.
    */
@@ -86,7 +87,7 @@ export class StaticRoutes extends Calls {
   }
 
   /**
-   * Deletes a route. Answers whether there was one. Needs an administrator.
+   * Deletes a static route. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such static route.
    */

@@ -5,241 +5,245 @@ import type { Fabric } from './fabric.js';
 import type { Vlan } from './vlan.js';
 
 /**
- * How a subnet's addresses get reverse DNS.
+ * The reverse DNS mode of a subnet.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RdnsMode = {
-  /** None. */
+  /** MAAS creates no reverse DNS zone. */
   Disabled: 'Disabled',
-  /** A zone of the subnet's own. */
+  /** MAAS creates a reverse DNS zone for the subnet. */
   Enabled: 'Enabled',
-  /** The smallest classless delegation (RFC 2317). */
+  /** MAAS also supports classless reverse delegation (RFC 2317) for small subnets. */
   Rfc2317: 'RFC 2317',
 } as const;
 export type RdnsMode = (typeof RdnsMode)[keyof typeof RdnsMode];
 
-/** What calls take for a `RdnsMode`: what people see, or the server's own name. */
+/** A `RdnsMode` as an argument: either its display name or its name in the API. */
 export type RdnsModeName =
   | RdnsMode
   | 'disabled'
   | 'enabled'
   | 'rfc2317';
 
-/** A range of addresses and what it is for. */
+/** A range of IP addresses in a subnet, with its purpose. */
 export interface AddressRange {
-  /** The first address. */
+  /** The first IP address of the range. */
   start: string;
-  /** The last address. */
+  /** The last IP address of the range. */
   end: string;
-  /** How many addresses. An IPv6 range may hold more than 64 bits can count; the number is then inexact. */
+  /** The number of addresses in the range. Approximate for very large IPv6 ranges. */
   num_addresses: number;
-  /** What it is for: `gateway-ip`, `assigned-ip`, `dynamic`, `reserved`, `unused`, … */
+  /** The purposes of the range, such as `gateway-ip`, `assigned-ip`, `dynamic`, `reserved` or `unused`. */
   purpose: string[];
 }
 
-/** Who uses an address. */
+/** A summary of the node that uses an IP address. */
 export interface AddressUser {
-  /** The node's system id. */
+  /** The system ID of the node. */
   system_id: string;
-  /** What kind of node it is; 0 is a machine. */
+  /** The node type. 0 is a machine. */
   node_type: number;
-  /** The node's name with domain. */
+  /** The fully qualified domain name of the node. */
   fqdn: string;
-  /** The node's name without domain. */
+  /** The hostname of the node, without the domain. */
   hostname: string;
-  /** Whether it runs within another node. */
+  /** Whether the node is a container that runs inside another node. */
   is_container: boolean;
-  /** The interface's name. */
+  /** The name of the interface that has the address. */
   via: string;
 }
 
-/** Beside its network, what a new subnet has. */
+/** Optional settings for a new subnet. */
 export interface CreateSubnet {
-  /** The name. Default: the network. */
+  /** The name of the subnet. Default: its CIDR. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the subnet. */
   description?: string | undefined;
-  /** The number of the VLAN. Default: that of `fabric` and `vid`, or the default VLAN. */
+  /** The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN. */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** The number of the fabric. */
+  /** The ID of the fabric. */
   fabric?: number | Pick<Fabric, 'id'> | undefined;
-  /** The VLAN's tag on the wire. */
+  /** The 802.1Q VLAN ID (VID). */
   vid?: number | undefined;
-  /** The gateway's address. */
+  /** The IP address of the gateway. */
   gateway_ip?: string | undefined;
-  /** The DNS servers' addresses. */
+  /** The IP addresses of the DNS servers. */
   dns_servers?: Many<string> | undefined;
-  /** How addresses get reverse DNS. */
+  /** The reverse DNS mode of the subnet. */
   rdns_mode?: RdnsModeName | undefined;
-  /** Whether MAAS scans for devices here. */
+  /** Whether MAAS actively scans the subnet for hosts. */
   active_discovery?: boolean | undefined;
   /** Whether machines may use MAAS for DNS. */
   allow_dns?: boolean | undefined;
   /** Whether machines may use MAAS's proxy. */
   allow_proxy?: boolean | undefined;
-  /** Whether MAAS gives out all addresses that are not reserved. */
+  /** Whether MAAS may assign any address that is outside the reserved ranges. */
   managed?: boolean | undefined;
-  /** Architectures that do not boot from here. */
+  /** The boot architectures that cannot network-boot on this subnet. */
   disabled_boot_architectures?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A subnet. */
+/** An IPv4 or IPv6 subnet that MAAS knows. */
 export interface Subnet {
-  /** The number; the first one is 1. */
+  /** The ID of the subnet. IDs start at 1. */
   id: number;
-  /** The name; not unique. */
+  /** The name of the subnet. Names do not have to be unique. */
   name: string;
-  /** Free text. */
+  /** A description of the subnet. */
   description: string;
-  /** The network, e.g. `10.10.0.0/24` or `2001:db8./64`. */
+  /** The CIDR of the subnet, such as `10.10.0.0/24` or `2001:db8./64`. */
   cidr: string;
-  /** The VLAN. */
+  /** The VLAN that the subnet is on. */
   vlan: Vlan | null;
-  /** The space's name, or `undefined`. */
+  /** The name of the space, or `undefined` if the subnet is in no space. */
   space: string | null;
-  /** The gateway's address; empty after it was cleared. */
+  /** The IP address of the gateway. Empty if the gateway was cleared. */
   gateway_ip: string | null;
   /** The addresses of the DNS servers. */
   dns_servers: string[];
-  /** How addresses get reverse DNS. */
+  /** The reverse DNS mode of the subnet. */
   rdns_mode: RdnsMode;
-  /** Whether MAAS scans for devices here. */
+  /** Whether MAAS actively scans the subnet for hosts. */
   active_discovery: boolean;
   /** Whether machines may use MAAS for DNS. */
   allow_dns: boolean;
   /** Whether machines may use MAAS's proxy. */
   allow_proxy: boolean;
-  /** Whether MAAS gives out all addresses that are not reserved. If not, only those in reserved ranges. */
+  /**
+   * Whether MAAS manages IP allocation. If true, MAAS assigns any address outside reserved ranges. If false, it
+   * assigns only addresses inside them.
+   */
   managed: boolean;
-  /** Architectures that do not boot from here. */
+  /** The boot architectures that cannot network-boot on this subnet. */
   disabled_boot_architectures: string[];
-  /** Its path on the server. */
+  /** The API path of the subnet. */
   resource_uri: string;
 }
 
-/** How full a subnet is. */
+/** IP address usage statistics for a subnet. */
 export interface SubnetStatistics {
-  /** Free addresses. */
+  /** The number of free addresses. */
   num_available: number;
-  /** The most free addresses in a row. */
+  /** The size of the largest contiguous block of free addresses. */
   largest_available: number;
-  /** Addresses in use or reserved. */
+  /** The number of addresses that are in use or reserved. */
   num_unavailable: number;
-  /** All addresses. */
+  /** The total number of addresses. */
   total_addresses: number;
-  /** The part in use, 0 to 1. */
+  /** The fraction of addresses in use, from 0 to 1. */
   usage: number;
-  /** The part in use as text, e.g. `39%`. */
+  /** The percentage of addresses in use, as text such as `39%`. */
   usage_string: string;
-  /** The free part as text. */
+  /** The percentage of free addresses, as text. */
   available_string: string;
-  /** The first address. */
+  /** The first IP address of the subnet. */
   first_address: string;
-  /** The last address. */
+  /** The last IP address of the subnet. */
   last_address: string;
-  /** 4 or 6. */
+  /** The IP version: 4 or 6. */
   ip_version: number;
-  /** All ranges. */
+  /** All used and unused ranges in the subnet. */
   ranges: AddressRange[];
-  /** What MAAS would use for its own purposes. */
+  /** The gateway address that MAAS suggests for the subnet. */
   suggested_gateway: string | null;
-  /** A suggestion for a dynamic range. */
+  /** The dynamic (DHCP) range that MAAS suggests for the subnet. */
   suggested_dynamic_range: AddressRange | null;
 }
 
-/** What to change of a subnet. */
+/** The fields to update on a subnet. */
 export interface UpdateSubnet {
-  /** A new name. */
+  /** The new name of the subnet. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the subnet. */
   description?: string | null | undefined;
-  /** The number of another VLAN. */
+  /** The MAAS ID of the VLAN to move the subnet to. */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** The number of another fabric, with `vid`. */
+  /** The ID of the fabric to move the subnet to. Use with `vid`. */
   fabric?: number | Pick<Fabric, 'id'> | undefined;
-  /** The tag of another VLAN on the wire. */
+  /** The VID of the VLAN to move the subnet to. */
   vid?: number | undefined;
-  /** Another network. */
+  /** The new CIDR of the subnet. */
   cidr?: string | undefined;
-  /** The gateway's address. */
+  /** The IP address of the gateway. */
   gateway_ip?: string | null | undefined;
-  /** The DNS servers' addresses. */
+  /** The IP addresses of the DNS servers. */
   dns_servers?: Many<string> | null | undefined;
-  /** How addresses get reverse DNS. */
+  /** The reverse DNS mode of the subnet. */
   rdns_mode?: RdnsModeName | undefined;
-  /** Whether MAAS scans for devices here. */
+  /** Whether MAAS actively scans the subnet for hosts. */
   active_discovery?: boolean | undefined;
   /** Whether machines may use MAAS for DNS. */
   allow_dns?: boolean | undefined;
   /** Whether machines may use MAAS's proxy. */
   allow_proxy?: boolean | undefined;
-  /** Whether MAAS gives out all addresses that are not reserved. */
+  /** Whether MAAS may assign any address that is outside the reserved ranges. */
   managed?: boolean | undefined;
-  /** Architectures that do not boot from here. */
+  /** The boot architectures that cannot network-boot on this subnet. */
   disabled_boot_architectures?: Many<string> | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An address in use. */
+/** An IP address that is in use in a subnet. */
 export interface UsedAddress {
-  /** The address. */
+  /** The IP address. */
   ip: string;
-  /** How it came: 4 is reserved by a user, 6 was observed. */
+  /** How the address was allocated, such as 4 (reserved by a user) or 6 (discovered). */
   alloc_type: number;
-  /** When it came. */
+  /** When the IP address was created. */
   created: string | null;
-  /** When it last changed. */
+  /** When the IP address was last modified. */
   updated: string | null;
-  /** The node that uses it. */
+  /** The node that uses the address. */
   node_summary: AddressUser | null;
-  /** The user who reserved it. */
+  /** The user who reserved the address. */
   user: string | null;
-  /** The names that lead to it. */
+  /** The DNS records that point to the address. */
   dns_records: unknown[];
-  /** The VM hosts and clusters that use it. */
+  /** The BMCs, including VM hosts and clusters, that use the address. */
   bmcs: unknown[];
 }
 
-/** What to tell of each address. */
+/** Selects the details to include for each used IP address. */
 export interface UsedAddressOptions {
-  /** The user who reserved it. Default true. */
+  /** Whether to include the user who reserved each address. Default: true. */
   with_username?: boolean | undefined;
-  /** Who uses it. Default true. */
+  /** Whether to include a summary of what uses each address. Default: true. */
   with_summary?: boolean | undefined;
-  /** The node that uses it. Default true. */
+  /** Whether to include the node that uses each address. Default: true. */
   with_node_summary?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Subnets. One is named by its number, its network (`10.10.0.0/24`), or `name:…`. */
+/** Manages subnets. Identify a subnet by ID, by CIDR such as `10.10.0.0/24`, or as `name:…`. */
 export class Subnets extends Calls {
   /**
-   * All subnets.
+   * Lists all subnets.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Subnet>> {
     return this._list('Subnets.list', {}, {}, call);
   }
 
   /**
-   * One subnet.
+   * Gets a subnet.
    *
-   * @throws `NOT_FOUND` if there is none.
+   * @throws `NOT_FOUND` if the subnet does not exist.
    */
   async get(subnet: number | string | Pick<Subnet, 'id'>, call?: CallOptions): Promise<Subnet> {
     return this._value('Subnets.get', { subnet }, {}, call);
   }
 
   /**
-   * Creates a subnet for a network, e.g. `10.10.0.0/24`. Needs an administrator.
+   * Creates a subnet with a CIDR such as `10.10.0.0/24`. Requires an administrator.
    *
-   * @throws `ALREADY_EXISTS` if there is one for this network, `BAD_REQUEST` names the refused fields.
+   * @throws `ALREADY_EXISTS` if a subnet with this CIDR exists. `BAD_REQUEST` if a field is invalid; the error names
+   * the field.
    */
   create(
     cidr: string | ({ cidr: string } & CreateSubnet & CallOptions),
@@ -256,19 +260,19 @@ export class Subnets extends Calls {
   }
 
   /**
-   * Changes a subnet. Needs an administrator.
+   * Updates a subnet. Requires an administrator.
    *
-   * @throws `NOT_FOUND` if there is none.
+   * @throws `NOT_FOUND` if the subnet does not exist.
    */
   async update(subnet: number | string | Pick<Subnet, 'id'>, options?: UpdateSubnet & CallOptions, call?: CallOptions): Promise<Subnet> {
     return this._value('Subnets.update', { subnet }, options, call);
   }
 
   /**
-   * Deletes a subnet, also one in use: its machines are then without it. Answers whether there was one. Needs an
-   * administrator.
+   * Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it existed.
+   * Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if DHCP needs it and `force` is not set.
+   * @throws `BAD_REQUEST` if DHCP depends on the subnet and `force` is not set.
    */
   async delete(
     subnet: number | string | Pick<Subnet, 'id'>,
@@ -279,7 +283,7 @@ export class Subnets extends Calls {
   }
 
   /**
-   * The addresses in use, with who uses them.
+   * Lists the IP addresses in use in a subnet, with the node or user that uses each.
    *
    * @throws `NOT_FOUND` if there is no such subnet.
    */
@@ -288,27 +292,28 @@ export class Subnets extends Calls {
   }
 
   /**
-   * The ranges that are reserved or in use.
+   * Lists the IP ranges of a subnet that are reserved or in use.
    *
-   * @throws `NOT_FOUND` if there is no such subnet.
+   * @throws `NOT_FOUND` if the subnet does not exist.
    */
   async reservedIpRanges(subnet: number | string | Pick<Subnet, 'id'>, call?: CallOptions): Promise<List<AddressRange>> {
     return this._list('Subnets.reserved_ip_ranges', { subnet }, {}, call);
   }
 
   /**
-   * The ranges that are free.
+   * Lists the free IP ranges of a subnet.
    *
-   * @throws `NOT_FOUND` if there is no such subnet.
+   * @throws `NOT_FOUND` if the subnet does not exist.
    */
   async unreservedIpRanges(subnet: number | string | Pick<Subnet, 'id'>, call?: CallOptions): Promise<List<AddressRange>> {
     return this._list('Subnets.unreserved_ip_ranges', { subnet }, {}, call);
   }
 
   /**
-   * How full the subnet is, with all its ranges and what MAAS would use for its own purposes.
+   * Gets the IP usage statistics of a subnet. Includes all ranges, and the gateway and dynamic range that MAAS
+   * suggests.
    *
-   * @throws `NOT_FOUND` if there is no such subnet.
+   * @throws `NOT_FOUND` if the subnet does not exist.
    */
   async statistics(subnet: number | string | Pick<Subnet, 'id'>, call?: CallOptions): Promise<SubnetStatistics> {
     return this._value('Subnets.statistics', { subnet }, {}, call);

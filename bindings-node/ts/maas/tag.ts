@@ -5,81 +5,87 @@ import type { Controller } from './controller.js';
 import type { Device } from './device.js';
 import type { Machine } from './machine.js';
 
-/** Beside its name, what a new tag has. */
+/** Optional settings for a new tag. */
 export interface CreateTag {
-  /** An `XPath` over what `lshw` tells, e.g. `//node[@id="display"]`. */
+  /**
+   * An `XPath` expression over `lshw` output, such as `//node[@id="display"]`. MAAS applies the tag automatically to
+   * matching machines.
+   */
   definition?: string | undefined;
-  /** Free text. */
+  /** A comment on the tag. */
   comment?: string | undefined;
-  /** Kernel options of machines with this tag. */
+  /** The kernel command-line options for machines with this tag. */
   kernel_opts?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A tag, by which machines are found and allocated. */
+/** A MAAS tag. Use tags to filter and allocate machines. */
 export interface Tag {
-  /** The unique name. */
+  /** The unique name of the tag. */
   name: string;
-  /** An `XPath` over what `lshw` tells: machines for which it holds have the tag. Empty if they are chosen by hand. */
+  /**
+   * An `XPath` expression over `lshw` output. MAAS applies the tag automatically to matching machines. Empty for a
+   * manually assigned tag.
+   */
   definition: string;
-  /** Free text. */
+  /** A comment on the tag. */
   comment: string;
-  /** Kernel options of machines with this tag. */
+  /** The kernel command-line options for machines with this tag. */
   kernel_opts: string;
-  /** Its path on the server; it changes with the name. */
+  /** The API path of the tag. It changes if the tag is renamed. */
   resource_uri: string;
 }
 
-/** How many nodes were changed. */
+/** The number of nodes that a tag update changed. */
 export interface TagUpdate {
-  /** How many got the tag. */
+  /** The number of nodes that the tag was added to. */
   added: number;
-  /** How many lost it. */
+  /** The number of nodes that the tag was removed from. */
   removed: number;
 }
 
-/** What to change of a tag. */
+/** The fields to update on a tag. */
 export interface UpdateTag {
-  /** A new name. The tag's address changes with it. */
+  /** The new name of the tag. Renaming also changes its API path. */
   name?: string | undefined;
-  /** An `XPath` over what `lshw` tells. */
+  /** An `XPath` expression over `lshw` output. MAAS applies the tag automatically to matching machines. */
   definition?: string | null | undefined;
-  /** Free text. */
+  /** A comment on the tag. */
   comment?: string | null | undefined;
-  /** Kernel options of machines with this tag. */
+  /** The kernel command-line options for machines with this tag. */
   kernel_opts?: string | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Whose tag to change. */
+/** The nodes to add a tag to or remove it from. */
 export interface UpdateTagNodes {
-  /** The nodes that get it, by system id. */
+  /** The system IDs of the nodes to add the tag to. */
   add?: Many<string | Pick<Machine, 'system_id'>> | undefined;
-  /** The nodes that lose it, by system id. */
+  /** The system IDs of the nodes to remove the tag from. */
   remove?: Many<string | Pick<Machine, 'system_id'>> | undefined;
-  /** Only if the tag still has this definition. */
+  /** Applies the change only if the tag still has this definition. */
   definition?: string | undefined;
-  /** The rack controller that found it out, by system id. */
+  /** The system ID of the rack controller that evaluated the tag's definition. */
   rack_controller?: string | Pick<Controller, 'system_id'> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Tags, by which machines are found and allocated. */
+/** Manages the tags that are used to filter and allocate machines. */
 export class Tags extends Calls {
   /**
-   * All tags.
+   * Lists all tags.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Tag>> {
     return this._list('Tags.list', {}, {}, call);
   }
 
   /**
-   * The tag of this name.
+   * Gets a tag by name.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -88,9 +94,9 @@ export class Tags extends Calls {
   }
 
   /**
-   * Creates a tag. Its name has letters, digits, `_` and `-`. Needs an administrator.
+   * Creates a tag. The name can contain letters, digits, `_` and `-`. Requires an administrator.
    *
-   * @throws `ALREADY_EXISTS` if the name is taken.
+   * @throws `ALREADY_EXISTS` if the name is in use.
    */
   create(
     name: string | ({ name: string } & CreateTag & CallOptions),
@@ -107,7 +113,7 @@ export class Tags extends Calls {
   }
 
   /**
-   * Changes a tag. Needs an administrator.
+   * Updates a tag. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -116,7 +122,7 @@ export class Tags extends Calls {
   }
 
   /**
-   * Deletes a tag; machines lose it. Answers whether there was one. Needs an administrator.
+   * Deletes a tag, which removes it from all nodes. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -125,18 +131,19 @@ export class Tags extends Calls {
   }
 
   /**
-   * Gives a tag to machines and takes it from others, in one call however many they are. Machines that are gone lose
-   * it without an error.
+   * Updates which nodes have a tag, for any number of nodes in one call. Removing the tag from a node that no longer
+   * exists is not an error.
    *
-   * @throws `NOT_FOUND` if there is no such tag, and if a node is not there that should get it: the error names it,
-   * the others have the tag, and `details` has the `answer`. `BAD_REQUEST` if the tag has a definition.
+   * @throws `NOT_FOUND` if the tag does not exist, or a node in `add` does not exist. In the second case, the error
+   * names the node, the other nodes are still tagged, and `details` contains the response as `answer`. `BAD_REQUEST`
+   * if the tag has a definition.
    */
   async updateNodes(tag: string | Pick<Tag, 'name'>, options?: UpdateTagNodes & CallOptions, call?: CallOptions): Promise<TagUpdate> {
     return this._value('Tags.update_nodes', { tag }, options, call);
   }
 
   /**
-   * Looks again for which machines the definition holds. Needs an administrator.
+   * Re-evaluates a tag's definition against all machines. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -145,7 +152,7 @@ export class Tags extends Calls {
   }
 
   /**
-   * All nodes with this tag, of any kind.
+   * Lists the nodes of any type that have this tag.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -154,7 +161,7 @@ export class Tags extends Calls {
   }
 
   /**
-   * The machines with this tag.
+   * Lists the machines that have this tag.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -163,7 +170,7 @@ export class Tags extends Calls {
   }
 
   /**
-   * The devices with this tag.
+   * Lists the devices that have this tag.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -172,7 +179,7 @@ export class Tags extends Calls {
   }
 
   /**
-   * The rack controllers with this tag.
+   * Lists the rack controllers that have this tag.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
@@ -181,7 +188,7 @@ export class Tags extends Calls {
   }
 
   /**
-   * The region controllers with this tag.
+   * Lists the region controllers that have this tag.
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */

@@ -1,13 +1,16 @@
 // Made by `make generate` from the definitions in maas-client.
 
-/** Beside name, architecture and content, what an uploaded image has. */
+/** Optional settings for uploading a custom image. */
 export interface UploadOptions {
-  /** The title. */
+  /** The display title of the image. */
   title?: string | undefined;
-  /** `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or `ddraw`. */
+  /**
+   * The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz`
+   * or `ddraw`.
+   */
   filetype?: string | undefined;
-  /** The image whose kernel it uses, e.g. `ubuntu/jammy`. */
+  /** The base image that provides the kernel, such as `ubuntu/jammy`. */
   base_image?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -2,41 +2,41 @@
 
 import { type CallOptions, Calls, type List, type Secret, named } from '../calls.js';
 
-/** Beside name, mail address and password, what a new user has. */
+/** Optional settings for a new user. */
 export interface CreateUser {
   /** Whether the user is an administrator. */
   is_superuser?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A user of the server. */
+/** A MAAS user account. */
 export interface User {
-  /** The unique name. */
+  /** The unique username. */
   username: string;
-  /** The mail address. */
+  /** The user's email address. */
   email: string;
   /** Whether the user is an administrator. */
   is_superuser: boolean;
-  /** Whether the server itself knows the user, rather than an identity provider. */
+  /** Whether this is a local MAAS account rather than one from an external identity provider. */
   is_local: boolean;
-  /** Its path on the server. */
+  /** The API path of the user. */
   resource_uri: string;
 }
 
-/** Users. */
+/** Manages MAAS user accounts. */
 export class Users extends Calls {
   /**
-   * All users.
+   * Lists all users.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<User>> {
     return this._list('Users.list', {}, {}, call);
   }
 
   /**
-   * The user of this name.
+   * Gets a user by username.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -47,7 +47,7 @@ export class Users extends Calls {
   /**
    * Creates a user.
    *
-   * @throws `ALREADY_EXISTS` if the name is taken, `FORBIDDEN` to anybody but an administrator.
+   * @throws `ALREADY_EXISTS` if the username is in use. `FORBIDDEN` if you are not an admin.
    */
   create(given: ({ username: string; email: string; password: string | Secret } & CreateUser & CallOptions)): Promise<User>;
   create(
@@ -68,10 +68,10 @@ export class Users extends Calls {
   }
 
   /**
-   * Deletes a user; one that does not exist is no error to MAAS. What the user has goes to `transfer_resources_to`.
-   * Needs an administrator.
+   * Deletes a user. Succeeds even if the user does not exist. Set `transfer_resources_to` to transfer the user's
+   * resources to another user. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if the user still has machines or other things, or is yourself.
+   * @throws `BAD_REQUEST` if the user still owns machines or other resources, or if you try to delete yourself.
    */
   async delete(
     username: string | Pick<User, 'username'>,

@@ -1,11 +1,11 @@
 // Made by `make generate` from the definitions in maas-client.
 
-/** What the server says of itself. */
+/** The version and capabilities of a MAAS server. */
 export interface Version {
-  /** The version, e.g. `3.7.3`. */
+  /** The MAAS version, such as `3.7.3`. */
   version: string;
-  /** The rest of the version, e.g. a build. */
+  /** Additional version information, such as the build. */
   subversion: string;
-  /** What the server can do, by name. */
+  /** The names of the capabilities that this MAAS server supports. */
   capabilities: string[];
 }

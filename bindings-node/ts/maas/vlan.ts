@@ -5,86 +5,83 @@ import type { Controller } from './controller.js';
 import type { Fabric } from './fabric.js';
 import type { Space } from './space.js';
 
-/** Beside its tag, what a new VLAN has. */
+/** Optional settings for a new VLAN. */
 export interface CreateVlan {
-  /** The name. Default: the tag. */
+  /** The name of the VLAN. Default: its VID. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the VLAN. */
   description?: string | undefined;
-  /** The largest packet, in bytes: 552 to 65535. Default 1500. */
+  /** The MTU, in bytes, from 552 to 65535. Default: 1500. */
   mtu?: number | undefined;
-  /** The space, by name or number. */
+  /** The name or ID of the space. */
   space?: string | Pick<Space, 'name'> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a VLAN. */
+/** The fields to update on a VLAN. */
 export interface UpdateVlan {
-  /** A new name. */
+  /** The new name of the VLAN. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the VLAN. */
   description?: string | null | undefined;
-  /** Another tag on the wire. */
+  /** The new 802.1Q VLAN ID (VID). */
   vid?: number | undefined;
-  /** The number of another fabric, to which it moves. */
+  /** The ID of the fabric to move the VLAN to. */
   to_fabric?: number | Pick<Fabric, 'id'> | undefined;
-  /** The largest packet, in bytes: 552 to 65535. */
+  /** The MTU, in bytes, from 552 to 65535. */
   mtu?: number | undefined;
-  /** Whether MAAS serves DHCP here. It needs a dynamic range and a rack controller. */
+  /** Whether MAAS provides DHCP on this VLAN. Requires a dynamic IP range and a rack controller. */
   dhcp_on?: boolean | undefined;
-  /** The first rack controller for DHCP, by system id. */
+  /** The system ID of the primary rack controller for DHCP. */
   primary_rack?: string | Pick<Controller, 'system_id'> | null | undefined;
-  /** The second rack controller for DHCP, by system id. */
+  /** The system ID of the secondary rack controller for DHCP. */
   secondary_rack?: string | Pick<Controller, 'system_id'> | null | undefined;
-  /** The number of the VLAN to which DHCP is relayed. */
+  /** The MAAS ID of the VLAN to relay DHCP requests to. */
   relay_vlan?: number | Pick<Vlan, 'id'> | null | undefined;
-  /** The space, by name or number. */
+  /** The name or ID of the space. */
   space?: string | Pick<Space, 'name'> | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A VLAN of a fabric. */
 export interface Vlan {
-  /** The number in MAAS; the default VLANs begin at 5001. */
+  /** The MAAS database ID of the VLAN, which is not its VID. IDs of default VLANs start at 5001. */
   id: number;
-  /** The name. */
+  /** The name of the VLAN. */
   name: string;
-  /** The tag on the wire; 0 is untagged. */
+  /** The 802.1Q VLAN ID (VID). 0 means untagged. */
   vid: number;
   /** The fabric's name. */
   fabric: string;
-  /** The fabric's number. */
+  /** The ID of the fabric. */
   fabric_id: number;
-  /** The largest packet, in bytes. */
+  /** The MTU, in bytes. */
   mtu: number;
-  /** Whether MAAS serves DHCP here. */
+  /** Whether MAAS provides DHCP on this VLAN. */
   dhcp_on: boolean;
-  /** The address of a DHCP server that is not MAAS's. */
+  /** The IP address of an external DHCP server on this VLAN, if any. */
   external_dhcp: string | null;
-  /** The VLAN to which DHCP is relayed. Older servers send an incomplete object. */
+  /** The VLAN that DHCP requests are relayed to. Older MAAS versions return only some of its fields. */
   relay_vlan: unknown | null;
-  /** The system id of the first rack controller for DHCP. */
+  /** The system ID of the primary rack controller for DHCP. */
   primary_rack: string | null;
-  /** The system id of the second rack controller for DHCP. */
+  /** The system ID of the secondary rack controller for DHCP. */
   secondary_rack: string | null;
-  /** The space's name, or `undefined`. */
+  /** The name of the space, or `undefined` if the VLAN is in no space. */
   space: string | null;
-  /** Its path on the server. */
+  /** The API path of the VLAN. */
   resource_uri: string;
 }
 
-/**
- * The VLANs of a fabric, which is named by its number or its name. One is named by its tag on the wire or its
- * name.
- */
+/** Manages the VLANs of a fabric. Identify the fabric by ID or name, and a VLAN by VID or name. */
 export class Vlans extends Calls {
   /** The fabric. */
   declare readonly fabric: string;
 
   /**
-   * All VLANs of the fabric.
+   * Lists all VLANs of the fabric.
    *
    * @throws `NOT_FOUND` if there is no such vlan.
    */
@@ -93,7 +90,7 @@ export class Vlans extends Calls {
   }
 
   /**
-   * One VLAN.
+   * Gets a VLAN.
    *
    * @throws `NOT_FOUND` if there is no such vlan.
    */
@@ -102,9 +99,9 @@ export class Vlans extends Calls {
   }
 
   /**
-   * Creates a VLAN with this tag on the wire: 1 to 4094. Needs an administrator.
+   * Creates a VLAN with a VID from 1 to 4094. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if the fabric has one with this tag.
+   * @throws `BAD_REQUEST` if the fabric already has a VLAN with this VID.
    */
   create(
     vid: number | ({ vid: number } & CreateVlan & CallOptions),
@@ -121,17 +118,17 @@ export class Vlans extends Calls {
   }
 
   /**
-   * Changes a VLAN. Needs an administrator.
+   * Updates a VLAN. Requires admin permissions.
    *
-   * @throws `NOT_FOUND` if there is no such VLAN, `BAD_REQUEST` for what MAAS refuses, such as DHCP without a
-   * dynamic range.
+   * @throws `NOT_FOUND` if the VLAN does not exist. `BAD_REQUEST` if MAAS rejects the change, such as enabling DHCP
+   * without a dynamic range.
    */
   async update(vlan: number | string | Pick<Vlan, 'vid'>, options?: UpdateVlan & CallOptions, call?: CallOptions): Promise<Vlan> {
     return this._value('Vlans.update', { vlan }, options, call);
   }
 
   /**
-   * Deletes a VLAN. Answers whether there was one. Needs an administrator.
+   * Deletes a VLAN. Returns whether it existed. Requires an administrator.
    *
    * @throws `BAD_REQUEST` for the fabric's default VLAN.
    */

@@ -5,67 +5,67 @@ import type { Reference } from './reference.js';
 import type { ResourcePool } from './resource_pool.js';
 import type { Zone } from './zone.js';
 
-/** What to change of a cluster. */
+/** The fields to update on a VM cluster. */
 export interface UpdateVmCluster {
-  /** A new name. */
+  /** The new name of the VM cluster. */
   name?: string | undefined;
-  /** The resource pool of its machines, by name. */
+  /** The name of the resource pool for the VM cluster's virtual machines. */
   pool?: string | Pick<ResourcePool, 'name'> | undefined;
-  /** The availability zone, by name. */
+  /** The name of the availability zone. */
   zone?: string | Pick<Zone, 'name'> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A cluster of LXD hosts. */
 export interface VmCluster {
-  /** The number. */
+  /** The ID of the VM cluster. */
   id: number;
-  /** The name. */
+  /** The name of the VM cluster. */
   name: string;
   /** The LXD project. */
   project: string;
   /** The version of LXD. */
   version: string;
-  /** How many hosts it has. */
+  /** The number of VM hosts in the cluster. */
   vmhost_count: number;
-  /** How many virtual machines run on them. */
+  /** The number of virtual machines in the cluster. */
   vm_count: number;
-  /** All it has. */
+  /** The total resources of the VM cluster. */
   total: VmClusterResources;
-  /** What its machines have. */
+  /** The resources that virtual machines are using. */
   used: VmClusterResources;
-  /** What is left. */
+  /** The resources that are still available. */
   available: VmClusterResources;
-  /** Its hosts. */
+  /** The VM hosts in the cluster. */
   hosts: Reference[];
-  /** Its path on the server; without a slash at the end. */
+  /** The API path of the VM cluster, without a trailing slash. */
   resource_uri: string;
 }
 
-/** Processors, memory and storage of a cluster. */
+/** The CPU, memory and storage resources of a VM cluster. */
 export interface VmClusterResources {
-  /** Processor cores. */
+  /** The number of CPU cores. */
   cores: number;
-  /** Memory, in MiB. */
+  /** The amount of memory, in MiB. */
   memory: number;
-  /** Storage, in bytes. */
+  /** The amount of storage, in bytes. */
   storage: number;
 }
 
-/** Clusters of LXD hosts. MAAS 4 has none any more. */
+/** Manages clusters of LXD hosts. Not available in MAAS 4. */
 export class VmClusters extends Calls {
   /**
-   * All clusters. Only versions 3.1 to 3.8 know it.
+   * Lists all VM clusters. Supported in versions 3.1 to 3.8.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<VmCluster>> {
     return this._list('VmClusters.list', {}, {}, call);
   }
 
   /**
-   * One cluster. Only versions 3.1 to 3.8 know it.
+   * Gets a VM cluster. Supported in versions 3.1 to 3.8.
    *
    * @throws `NOT_FOUND` if there is no such vm cluster.
    */
@@ -74,7 +74,7 @@ export class VmClusters extends Calls {
   }
 
   /**
-   * Changes a cluster. Needs an administrator. Only versions 3.1 to 3.8 know it.
+   * Updates a VM cluster. Requires an administrator. Supported in versions 3.1 to 3.8.
    *
    * @throws `NOT_FOUND` if there is no such vm cluster.
    */
@@ -83,8 +83,8 @@ export class VmClusters extends Calls {
   }
 
   /**
-   * Forgets a cluster; with `decompose` its machines are deleted too. Answers whether there was one. Needs an
-   * administrator. Only versions 3.1 to 3.8 know it.
+   * Removes a VM cluster from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it existed.
+   * Requires an administrator. Supported in versions 3.1 to 3.8.
    *
    * @throws `NOT_FOUND` if there is no such vm cluster.
    */

@@ -5,68 +5,68 @@ import type { BlockDevice } from './block_device.js';
 import type { Filesystem } from './filesystem.js';
 import type { Partition } from './partition.js';
 
-/** What a new datastore is made of. */
+/** The member devices of a new VMFS datastore. */
 export interface CreateVmfsDatastore {
-  /** The UUID. Default: a new one. */
+  /** The UUID of the VMFS datastore. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** The numbers of whole devices. */
+  /** The IDs of the block devices to include. */
   block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of partitions. */
+  /** The IDs of the partitions to include. */
   partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a datastore. */
+/** The fields to update on a VMFS datastore. */
 export interface UpdateVmfsDatastore {
-  /** A new name. */
+  /** The new name of the VMFS datastore. */
   name?: string | undefined;
-  /** The UUID. */
+  /** The UUID of the VMFS datastore. */
   uuid?: string | undefined;
-  /** The numbers of devices to add. */
+  /** The IDs of the block devices to add. */
   add_block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of partitions to add. */
+  /** The IDs of the partitions to add. */
   add_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The numbers of partitions to remove. */
+  /** The IDs of the partitions to remove. */
   remove_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A VMFS datastore: where VMware ESXi keeps its machines. */
+/** A VMFS datastore, where VMware ESXi stores virtual machines. */
 export interface VmfsDatastore {
-  /** The number. */
+  /** The ID of the VMFS datastore. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The UUID. */
+  /** The UUID of the VMFS datastore. */
   uuid: string | null;
-  /** The name. */
+  /** The name of the VMFS datastore. */
   name: string;
-  /** The devices that it is made of. */
+  /** The block devices and partitions that make up the VMFS datastore. */
   devices: (BlockDevice | Partition)[];
-  /** The filesystem. */
+  /** The filesystem on the VMFS datastore. */
   filesystem: Filesystem | null;
-  /** The size, in bytes. */
+  /** The size of the VMFS datastore, in bytes. */
   size: number;
-  /** The size, in words. */
+  /** The size as human-readable text. */
   human_size: string;
-  /** Its path on the server. */
+  /** The API path of the VMFS datastore. */
   resource_uri: string;
 }
 
-/** The VMFS datastores of a node, which has a VMFS storage layout. */
+/** Manages the VMFS datastores of a node. The node must use a VMFS storage layout. */
 export class VmfsDatastores extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All datastores of the node.
+   * Lists all datastores of the node.
    *
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */
@@ -75,7 +75,7 @@ export class VmfsDatastores extends Calls {
   }
 
   /**
-   * One datastore.
+   * Gets a VMFS datastore.
    *
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */
@@ -84,7 +84,7 @@ export class VmfsDatastores extends Calls {
   }
 
   /**
-   * Makes a datastore of devices and partitions. Needs an administrator.
+   * Creates a VMFS datastore from block devices and partitions. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */
@@ -103,7 +103,7 @@ export class VmfsDatastores extends Calls {
   }
 
   /**
-   * Changes a datastore. Needs an administrator.
+   * Updates a VMFS datastore. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */
@@ -112,7 +112,7 @@ export class VmfsDatastores extends Calls {
   }
 
   /**
-   * Deletes a datastore. Answers whether there was one. Needs an administrator.
+   * Deletes a VMFS datastore. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */

@@ -4,90 +4,90 @@ import { type CallOptions, Calls, type List, type Many, named } from '../calls.j
 import type { BlockDevice } from './block_device.js';
 import type { Partition } from './partition.js';
 
-/** What a new logical volume has. */
+/** Optional settings for a new logical volume. */
 export interface CreateLogicalVolume {
-  /** The size, in bytes. Default: all that is left of the group. */
+  /** The volume size, in bytes. Default: the remaining space in the volume group. */
   size?: number | undefined;
-  /** The UUID. Default: a new one. */
+  /** The UUID of the logical volume. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a new volume group is made of. */
+/** The member devices of a new volume group. */
 export interface CreateVolumeGroup {
-  /** The UUID. Default: a new one. */
+  /** The UUID of the volume group. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** The numbers of whole devices. */
+  /** The IDs of the block devices to include. */
   block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of partitions. */
+  /** The IDs of the partitions to include. */
   partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a volume group. */
+/** The fields to update on a volume group. */
 export interface UpdateVolumeGroup {
-  /** A new name. */
+  /** The new name of the volume group. */
   name?: string | undefined;
-  /** The UUID. */
+  /** The UUID of the volume group. */
   uuid?: string | undefined;
-  /** The numbers of devices to add. */
+  /** The IDs of the block devices to add. */
   add_block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of devices to remove. */
+  /** The IDs of the block devices to remove. */
   remove_block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The numbers of partitions to add. */
+  /** The IDs of the partitions to add. */
   add_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The numbers of partitions to remove. */
+  /** The IDs of the partitions to remove. */
   remove_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** An LVM volume group. */
 export interface VolumeGroup {
-  /** The number. */
+  /** The ID of the volume group. */
   id: number;
-  /** The machine's system id. */
+  /** The system ID of the machine. */
   system_id: string;
-  /** The UUID. */
+  /** The UUID of the volume group. */
   uuid: string | null;
-  /** The name. */
+  /** The name of the volume group. */
   name: string;
-  /** The devices that it is made of. */
+  /** The block devices and partitions that make up the volume group. */
   devices: (BlockDevice | Partition)[];
-  /** The size, in bytes. */
+  /** The size of the volume group, in bytes. */
   size: number;
-  /** The size, in words. */
+  /** The size as human-readable text. */
   human_size: string;
-  /** What is not used yet, in bytes. */
+  /** The unused space, in bytes. */
   available_size: number;
-  /** What is not used yet, in words. */
+  /** The unused space, as human-readable text. */
   human_available_size: string;
-  /** What is used, in bytes. */
+  /** The used space, in bytes. */
   used_size: number;
-  /** What is used, in words. */
+  /** The used space, as human-readable text. */
   human_used_size: string;
-  /** The logical volumes in it. */
+  /** The logical volumes in the volume group. */
   logical_volumes: BlockDevice[];
-  /** Whether more fields exist than are shown. */
+  /** Whether MAAS returned only some of this object's fields. */
   incomplete: boolean | null;
-  /** Its path on the server. */
+  /** The API path of the volume group. */
   resource_uri: string | null;
 }
 
-/** The LVM volume groups of a node. They can be changed while the machine is Ready or Allocated. */
+/** Manages the LVM volume groups of a node. The machine must be Ready or Allocated to change them. */
 export class VolumeGroups extends Calls {
   /** The system id. */
   declare readonly system_id: string;
 
-  /** The same as `system_id`. */
+  /** Alias of `system_id`. */
   get systemId(): string {
     return this.system_id;
   }
 
   /**
-   * All volume groups of the node.
+   * Lists all volume groups of the node.
    *
    * @throws `NOT_FOUND` if there is no such volume group.
    */
@@ -96,7 +96,7 @@ export class VolumeGroups extends Calls {
   }
 
   /**
-   * One volume group.
+   * Gets a volume group.
    *
    * @throws `NOT_FOUND` if there is no such volume group.
    */
@@ -105,9 +105,9 @@ export class VolumeGroups extends Calls {
   }
 
   /**
-   * Makes a volume group of devices and partitions. Needs an administrator.
+   * Creates a volume group from block devices and partitions. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if there are none, or one is in use.
+   * @throws `BAD_REQUEST` if no device is given or a device is already in use.
    */
   create(
     name: string | ({ name: string } & CreateVolumeGroup & CallOptions),
@@ -124,7 +124,7 @@ export class VolumeGroups extends Calls {
   }
 
   /**
-   * Changes a volume group. Needs an administrator.
+   * Updates a volume group. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such volume group.
    */
@@ -133,7 +133,7 @@ export class VolumeGroups extends Calls {
   }
 
   /**
-   * Deletes a volume group with its volumes. Answers whether there was one. Needs an administrator.
+   * Deletes a volume group and its logical volumes. Returns whether it existed. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such volume group.
    */
@@ -142,9 +142,10 @@ export class VolumeGroups extends Calls {
   }
 
   /**
-   * Adds a logical volume. It is a block device, named after the group and itself. Needs an administrator.
+   * Creates a logical volume in a volume group. Returns a block device whose name combines the group and volume
+   * names. Requires admin permissions.
    *
-   * @throws `BAD_REQUEST` if there is not so much room.
+   * @throws `BAD_REQUEST` if the volume group does not have enough free space.
    */
   async createLogicalVolume(
     volume_group: number | Pick<VolumeGroup, 'id'>,
@@ -156,7 +157,7 @@ export class VolumeGroups extends Calls {
   }
 
   /**
-   * Deletes a logical volume by the number of its block device. One that is not there is no error to MAAS. Needs an
+   * Deletes a logical volume by its block device ID. Succeeds even if the volume does not exist. Requires an
    * administrator.
    *
    * @throws `NOT_FOUND` if there is no such volume group.

@@ -2,60 +2,60 @@
 
 import { type CallOptions, Calls, type List, named } from '../calls.js';
 
-/** Beside its name, what a new zone has. */
+/** Optional settings for a new zone. */
 export interface CreateZone {
-  /** Free text. */
+  /** A description of the zone. */
   description?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a zone. */
+/** The fields to update on a zone. */
 export interface UpdateZone {
-  /** A new name. The zone's address changes with it. */
+  /** The new name of the zone. Renaming also changes its API path. */
   name?: string | undefined;
-  /** Free text. */
+  /** A description of the zone. */
   description?: string | null | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An availability zone: machines that share a point of failure. */
+/** An availability zone: a group of machines in the same failure domain. */
 export interface Zone {
-  /** The number. */
+  /** The ID of the zone. */
   id: number;
-  /** The unique name, by which everything refers to the zone. */
+  /** The unique name, which identifies the zone. */
   name: string;
-  /** Free text. */
+  /** A description of the zone. */
   description: string;
-  /** Its path on the server; it changes with the name. */
+  /** The API path of the zone. It changes if the zone is renamed. */
   resource_uri: string;
 }
 
-/** Availability zones. */
+/** Manages availability zones. */
 export class Zones extends Calls {
   /**
-   * All zones.
+   * Lists all zones.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Zone>> {
     return this._list('Zones.list', {}, {}, call);
   }
 
   /**
-   * The zone of this name.
+   * Gets an availability zone by name.
    *
-   * @throws `NOT_FOUND` if there is none.
+   * @throws `NOT_FOUND` if the zone does not exist.
    */
   async get(zone: string | Pick<Zone, 'name'>, call?: CallOptions): Promise<Zone> {
     return this._value('Zones.get', { zone }, {}, call);
   }
 
   /**
-   * Creates a zone. Needs an administrator.
+   * Creates a zone. Requires an administrator.
    *
-   * @throws `ALREADY_EXISTS` if the name is taken.
+   * @throws `ALREADY_EXISTS` if the name is in use.
    */
   create(
     name: string | ({ name: string } & CreateZone & CallOptions),
@@ -72,16 +72,16 @@ export class Zones extends Calls {
   }
 
   /**
-   * Changes a zone. Needs an administrator.
+   * Updates a zone. Requires an administrator.
    *
-   * @throws `NOT_FOUND` if there is none of this name.
+   * @throws `NOT_FOUND` if the zone does not exist.
    */
   async update(zone: string | Pick<Zone, 'name'>, options?: UpdateZone & CallOptions, call?: CallOptions): Promise<Zone> {
     return this._value('Zones.update', { zone }, options, call);
   }
 
   /**
-   * Deletes a zone; its machines move to the default zone. A zone that does not exist is no error to MAAS. Needs an
+   * Deletes a zone. Its machines move to the default zone. Succeeds even if the zone does not exist. Requires an
    * administrator.
    *
    * @throws `BAD_REQUEST` for the default zone.

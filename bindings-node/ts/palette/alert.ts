@@ -3,46 +3,46 @@
 import type { Many } from '../calls.js';
 
 /**
- * The way an alert takes. Mirrors `v1Channel.type`.
+ * The delivery method of an alert channel. Mirrors `v1Channel.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const AlertChannelType = {
-  /** By e-mail. */
+  /** Sends an email. */
   Email: 'email',
-  /** In the console. */
+  /** Shows a notification in the Palette console. */
   App: 'app',
-  /** By an HTTP request. */
+  /** Sends an HTTP request (webhook). */
   Http: 'http',
 } as const;
 export type AlertChannelType = (typeof AlertChannelType)[keyof typeof AlertChannelType];
 
-/** Who is notified of an alert, and how. Mirrors `v1Channel`. */
+/** An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`. */
 export interface AlertChannelOptions {
-  /** The way. */
+  /** The delivery method: email, console notification or webhook. */
   kind: AlertChannelType;
-  /** Whether it is active. By default it is. */
+  /** Whether the channel is active. Default: true. */
   is_active?: boolean | undefined;
-  /** Whether all users of the project are notified. */
+  /** Whether to notify all users of the project. */
   all_users?: boolean | undefined;
-  /** The e-mail addresses. */
+  /** The email addresses to notify. */
   identifiers?: Many<string> | undefined;
-  /** The address of the HTTP request. */
+  /** The webhook URL. */
   url?: string | undefined;
-  /** The method of the HTTP request, e.g. `POST`. */
+  /** The HTTP method of the webhook request, such as `POST`. */
   method?: string | undefined;
-  /** The headers of the HTTP request. */
+  /** The HTTP headers of the webhook request. */
   headers?: Record<string, string> | undefined;
-  /** The body of the HTTP request. */
+  /** The body of the webhook request. */
   body?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who is notified of an alert. Mirrors `v1AlertEntity`. */
+/** The notification channels of an alert. Mirrors `v1AlertEntity`. */
 export interface AlertOptions {
-  /** The ways; none removes the alert. */
+  /** The notification channels. An empty list removes the alert. */
   channels?: Many<AlertChannelOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -4,75 +4,75 @@ import { type CallOptions, Calls, type List, type Secret } from '../calls.js';
 import type { Metadata } from './metadata.js';
 import type { UserAccount } from './user.js';
 
-/** An API key, without the key itself. Mirrors `v1ApiKey`. */
+/** A Palette API key record. Does not include the secret key. Mirrors `v1ApiKey`. */
 export interface ApiKey {
-  /** Name and uid. */
+  /** The API key's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the API key. */
   spec: ApiKeySpec;
-  /** How it is. */
+  /** The current status of the API key. */
   status: ApiKeyStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** A new API key. Mirrors `v1ApiKeyEntity`. */
+/** Settings for a new API key. Mirrors `v1ApiKeyEntity`. */
 export interface ApiKeyOptions {
-  /** The name. */
+  /** The name of the API key. */
   name: string;
-  /** When it ends. */
+  /** When the API key expires. */
   expiry: string | Date;
-  /** The user. By default the one who asks. */
+  /** The UID of the user to create the key for. Default: the current user. */
   user_uid?: string | Pick<UserAccount, 'metadata'> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Whose API key it is, and how long it holds. Mirrors `v1ApiKeySpec`. */
+/** The owner and expiry of an API key. Mirrors `v1ApiKeySpec`. */
 export interface ApiKeySpec {
-  /** When it ends. */
+  /** When the API key expires. */
   expiry: string | null;
-  /** The key; the server sends a mask in its place. */
+  /** The secret key. Palette returns a masked value. */
   key: string | null;
-  /** The user. */
+  /** The user who owns the API key. */
   user: ApiKeyUser | null;
 }
 
-/** Whether an API key is accepted. Mirrors `v1ApiKeyStatus`. */
+/** The status of an API key. Mirrors `v1ApiKeyStatus`. */
 export interface ApiKeyStatus {
-  /** Whether it is active. */
+  /** Whether the API key is active. Palette rejects inactive keys. */
   is_active: boolean;
 }
 
-/** The user of an API key. Mirrors `v1ApiKeyUser`. */
+/** The user who owns an API key. Mirrors `v1ApiKeyUser`. */
 export interface ApiKeyUser {
-  /** The first name. */
+  /** The user's first name. */
   first_name: string;
-  /** The last name. */
+  /** The user's last name. */
   last_name: string;
-  /** The uid. */
+  /** The UID of the user. */
   uid: string;
 }
 
-/** API keys. */
+/** Manages Palette API keys. */
 export class ApiKeys extends Calls {
   /**
-   * All of them.
+   * Lists all API keys.
    *
-   * Mirrors `GET /v1/apiKeys`.
+   * Calls `GET /v1/apiKeys`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<ApiKey>> {
     return this._list('ApiKeys.list', {}, {}, call);
   }
 
   /**
-   * One key.
+   * Gets an API key.
    *
-   * Mirrors `GET /v1/apiKeys/{uid}`.
+   * Calls `GET /v1/apiKeys/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such api key.
    */
@@ -81,20 +81,21 @@ export class ApiKeys extends Calls {
   }
 
   /**
-   * Makes a key and returns it. It is shown only now; `ApiKeys.list` has its uid.
+   * Creates an API key and returns the secret key. The secret cannot be retrieved later. Use `ApiKeys.list` to find
+   * the key's UID.
    *
-   * Mirrors `POST /v1/apiKeys`.
+   * Calls `POST /v1/apiKeys`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: ApiKeyOptions & CallOptions, call?: CallOptions): Promise<Secret> {
     return this._secret('ApiKeys.create', {}, options, call);
   }
 
   /**
-   * Has a key accepted or refused from now on.
+   * Sets whether an API key is active. Palette rejects inactive keys.
    *
-   * Mirrors `PUT /v1/apiKeys/{uid}/state`.
+   * Calls `PUT /v1/apiKeys/{uid}/state`.
    *
    * @throws `NOT_FOUND` if there is no such api key.
    */
@@ -103,9 +104,9 @@ export class ApiKeys extends Calls {
   }
 
   /**
-   * Deletes a key.
+   * Deletes an API key.
    *
-   * Mirrors `DELETE /v1/apiKeys/{uid}`.
+   * Calls `DELETE /v1/apiKeys/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such api key.
    */

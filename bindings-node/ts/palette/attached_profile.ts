@@ -8,109 +8,109 @@ import type { ManifestOptions, Pack, PackOptions, PackType } from './pack.js';
 
 /** A pack of an attached profile. Mirrors `v1ClusterProfilePacksEntity`. */
 export interface AttachedPack {
-  /** Name and uid. */
+  /** The attached pack's metadata, including its name and UID. */
   metadata: Metadata;
-  /** The pack with its values. */
+  /** The pack and its values. */
   spec: Pack;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
-}
-
-/** A profile that is attached to a cluster, with the packs' values there. Mirrors `v1SpectroClusterProfile`. */
-export interface AttachedProfile {
-  /** Name and uid. */
-  metadata: Metadata;
-  /** What it consists of. */
-  spec: AttachedProfileSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
-  readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
-  readonly uid: string;
-}
-
-/** What an attached profile consists of. Mirrors `v1SpectroClusterProfileSpec`. */
-export interface AttachedProfileSpec {
-  /** The cloud. */
-  cloud_type: string;
-  /** What it is for. */
-  kind: string;
-  /** Counts the changes. */
-  version: number;
-  /** The packs. */
-  packs: AttachedPack[];
-  /** What it belongs to. */
-  related_object: Reference | null;
-  /** The same as `kind`. It is not enumerable. */
-  readonly type: string;
-}
-
-/** Profiles with values of one's own, to download. Mirrors `v1ClusterDefinitionEntity`. */
-export interface ClusterDefinitionOptions {
-  /** The name. */
-  name: string;
-  /** The cloud, e.g. `maas`. */
-  cloud_type: string;
-  /** The profiles. */
-  profiles?: Many<DefinedProfileOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
-  extra?: Record<string, unknown>;
-}
-
-/** A profile with values of one's own. Mirrors `v1ClusterDefinitionProfileEntity`. */
-export interface DefinedProfileOptions {
-  /** The packs whose values differ. */
-  packs?: Many<PackOptions> | undefined;
-  /** The profile's uid. */
-  uid: string | Pick<ClusterProfile, 'metadata'>;
-  /** What has no name in this version: values by their place in the request. */
-  extra?: Record<string, unknown>;
-}
-
-/** A pack as an update is to leave it. Mirrors `v1PackManifestUpdateEntity`. */
-export interface PackUpdateOptions {
-  /** The layer that it fills. */
-  layer?: string | undefined;
-  /** The manifests. */
-  manifests?: Many<ManifestOptions> | undefined;
-  /** The name. */
-  name: string;
-  /** The registry's uid. */
-  registry_uid?: string | undefined;
-  /** The version's tag, which may move, e.g. `1.30.x`. */
-  tag?: string | undefined;
-  /** Where it comes from. */
-  kind?: PackType | undefined;
-  /** The pack's uid in its registry. */
-  pack_uid?: string | undefined;
-  /** The values, in YAML. */
-  values?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
-  extra?: Record<string, unknown>;
-}
-
-/** An update of packs to approve. Mirrors `v1ClusterNotificationUpdateEntity`. */
-export interface PackUpdatesOptions {
-  /** The profiles. */
-  profiles?: Many<ProfileUpdateOptions> | undefined;
-  /** When it is carried out. By default at once. */
-  apply?: ApplyAction | undefined;
-  /** The notification about it; it is then settled. */
-  notification_uid?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
-  extra?: Record<string, unknown>;
 }
 
 /**
- * The packs of one attached profile as an update is to leave them. Mirrors
- * `v1ClusterProfileNotificationUpdateEntity`.
+ * A cluster profile that is attached to a cluster, with that cluster's pack values. Mirrors
+ * `v1SpectroClusterProfile`.
  */
+export interface AttachedProfile {
+  /** The attached profile's metadata, including its name and UID. */
+  metadata: Metadata;
+  /** The specification of the attached profile. */
+  spec: AttachedProfileSpec;
+  /** Alias of `metadata.name`. This property is not enumerable. */
+  readonly name: string;
+  /** Alias of `metadata.uid`. This property is not enumerable. */
+  readonly uid: string;
+}
+
+/** The specification of an attached profile. Mirrors `v1SpectroClusterProfileSpec`. */
+export interface AttachedProfileSpec {
+  /** The cloud type, such as `maas`. */
+  cloud_type: string;
+  /** The profile type, such as `cluster`, `infra` or `add-on`. */
+  kind: string;
+  /** A revision counter that increases when the profile changes. */
+  version: number;
+  /** The packs in the profile. */
+  packs: AttachedPack[];
+  /** The resource that the attached profile belongs to. */
+  related_object: Reference | null;
+  /** Alias of `kind`. This property is not enumerable. */
+  readonly type: string;
+}
+
+/** A cluster definition to download: cluster profiles with custom pack values. Mirrors `v1ClusterDefinitionEntity`. */
+export interface ClusterDefinitionOptions {
+  /** The name of the cluster definition. */
+  name: string;
+  /** The cloud type, such as `maas`. */
+  cloud_type: string;
+  /** The profiles to include in the definition. */
+  profiles?: Many<DefinedProfileOptions> | undefined;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
+/** A cluster profile with custom pack values. Mirrors `v1ClusterDefinitionProfileEntity`. */
+export interface DefinedProfileOptions {
+  /** The packs whose values override the profile's. */
+  packs?: Many<PackOptions> | undefined;
+  /** The UID of the profile. */
+  uid: string | Pick<ClusterProfile, 'metadata'>;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
+/** The desired state of a pack after an update. Mirrors `v1PackManifestUpdateEntity`. */
+export interface PackUpdateOptions {
+  /** The profile layer that the pack provides, such as `os`, `k8s` or `cni`. */
+  layer?: string | undefined;
+  /** The Kubernetes manifests attached to the pack. */
+  manifests?: Many<ManifestOptions> | undefined;
+  /** The name of the pack. */
+  name: string;
+  /** The UID of the registry. */
+  registry_uid?: string | undefined;
+  /** The version tag, such as `1.30.x`. A tag can point to newer versions over time. */
+  tag?: string | undefined;
+  /** The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact. */
+  kind?: PackType | undefined;
+  /** The pack's UID in its registry. */
+  pack_uid?: string | undefined;
+  /** The pack's values, as YAML. */
+  values?: string | undefined;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
+/** The pack updates to approve on a cluster. Mirrors `v1ClusterNotificationUpdateEntity`. */
+export interface PackUpdatesOptions {
+  /** The attached profiles to update. */
+  profiles?: Many<ProfileUpdateOptions> | undefined;
+  /** When to apply the update. Default: immediately. */
+  apply?: ApplyAction | undefined;
+  /** The UID of the update notification to mark as resolved. */
+  notification_uid?: string | undefined;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
+/** The desired packs of one attached profile after an update. Mirrors `v1ClusterProfileNotificationUpdateEntity`. */
 export interface ProfileUpdateOptions {
-  /** The packs, from the lowest layer upwards. */
+  /** The packs in the profile, ordered from the lowest layer to the highest. */
   packs?: Many<PackUpdateOptions> | undefined;
-  /** The profile's uid. */
+  /** The UID of the profile. */
   uid: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

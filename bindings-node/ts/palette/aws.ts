@@ -3,159 +3,165 @@
 import type { Many, Secret } from '../calls.js';
 
 /**
- * How an account of AWS is used. Mirrors `v1AwsCloudAccountCredentialType`.
+ * The authentication method for an AWS account. Mirrors `v1AwsCloudAccountCredentialType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const AwsCredentialType = {
-  /** With an access key. */
+  /** Authenticates with an access key and a secret key. */
   Secret: 'secret',
-  /** By taking on a role. */
+  /** Assumes an IAM role through AWS STS. */
   Sts: 'sts',
-  /** As the pod that asks. */
+  /** Authenticates with the identity of the calling pod. */
   PodIdentity: 'pod-identity',
 } as const;
 export type AwsCredentialType = (typeof AwsCredentialType)[keyof typeof AwsCredentialType];
 
 /**
- * A partition of AWS. Mirrors `v1AwsCloudAccount.partition`.
+ * An AWS partition. Mirrors `v1AwsCloudAccount.partition`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const AwsPartition = {
-  /** The usual one. */
+  /** The standard commercial AWS partition. */
   Aws: 'aws',
-  /** For the government of the USA. */
+  /** The AWS GovCloud (US) partition. */
   UsGov: 'aws-us-gov',
-  /** Secret. */
+  /** The isolated `aws-iso` partition, for classified workloads. */
   Iso: 'aws-iso',
-  /** Secret, the other one. */
+  /** The isolated `aws-iso-b` partition, for classified workloads. */
   IsoB: 'aws-iso-b',
 } as const;
 export type AwsPartition = (typeof AwsPartition)[keyof typeof AwsPartition];
 
-/** An account of AWS. Mirrors `v1AwsCloudAccount`. */
+/** The credentials of an AWS account. Mirrors `v1AwsCloudAccount`. */
 export interface AwsAccount {
-  /** The access key's id. */
+  /** The AWS access key ID. */
   access_key: string;
-  /** How it is used. */
+  /** The authentication method: access key, STS role or pod identity. */
   credential_type: AwsCredentialType | null;
-  /** The partition of AWS. */
+  /** The AWS partition. */
   partition: AwsPartition | null;
-  /** The identity of pods, for `pod-identity`. */
+  /** The pod identity settings, for the `pod-identity` credential type. */
   pod_identity: AwsPodIdentity | null;
-  /** The policies (ARN) for the nodes. */
+  /** The ARNs of the IAM policies for the nodes. */
   policy_arns: string[];
   /** The secret access key. */
   secret_key: string | null;
-  /** Where the credentials are, for a secret cloud. */
+  /** The credential settings for an AWS Secret region. */
   secret_spec: AwsSecretCloud | null;
-  /** The session's token. */
+  /** The AWS session token. */
   secret_token: string | null;
-  /** The role to take on, for `sts`. */
+  /** The IAM role to assume, for the `sts` credential type. */
   sts: AwsRole | null;
 }
 
-/** An account of AWS. Mirrors `v1AwsCloudAccount`. */
+/** The credentials of an AWS account. Mirrors `v1AwsCloudAccount`. */
 export interface AwsCredentials {
-  /** The access key's id. */
+  /** The AWS access key ID. */
   access_key?: string | undefined;
-  /** How it is used. By default with an access key. */
+  /** The authentication method. Default: an access key. */
   credential_type?: AwsCredentialType | undefined;
-  /** The partition of AWS. */
+  /** The AWS partition. */
   partition?: AwsPartition | undefined;
-  /** The permission boundary (ARN) of pods, for `pod-identity`. */
+  /** The ARN of the IAM permissions boundary, for the `pod-identity` credential type. */
   pod_permission_boundary_arn?: string | undefined;
-  /** The role (ARN) of pods, for `pod-identity`. */
+  /** The ARN of the IAM role, for the `pod-identity` credential type. */
   pod_role_arn?: string | undefined;
-  /** The policies (ARN) for the nodes. */
+  /** The ARNs of the IAM policies for the nodes. */
   policy_arns?: Many<string> | undefined;
   /** The secret access key. */
   secret_key?: string | Secret | undefined;
-  /** Where the credentials are, for a secret cloud. */
+  /** The credential settings for an AWS Secret region. */
   secret_cloud?: AwsSecretCloudOptions | undefined;
-  /** The session's token. */
+  /** The AWS session token. */
   secret_token?: string | Secret | undefined;
-  /** The role (ARN) to take on, for `sts`. */
+  /** The ARN of the IAM role to assume, for the `sts` credential type. */
   role_arn?: string | undefined;
-  /** The external id that the role asks for. */
+  /** The external ID that the IAM role requires. */
   external_id?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The role of pods. Mirrors `v1AwsPodIdentityCredentials`. */
+/** The IAM role settings for AWS pod identity. Mirrors `v1AwsPodIdentityCredentials`. */
 export interface AwsPodIdentity {
-  /** The permission boundary (ARN). */
+  /** The ARN of the IAM permissions boundary. */
   permission_boundary_arn: string;
-  /** The role (ARN). */
+  /** The ARN of the IAM role. */
   role_arn: string;
 }
 
-/** A role to take on. Mirrors `v1AwsStsCredentials`. */
+/** An IAM role to assume through AWS STS. Mirrors `v1AwsStsCredentials`. */
 export interface AwsRole {
-  /** The role (ARN). */
+  /** The ARN of the IAM role. */
   arn: string;
-  /** The external id that the role asks for. */
+  /** The external ID that the IAM role requires. */
   external_id: string;
 }
 
-/** Where the credentials of a secret cloud are. Mirrors `v1AwsSecretSpec`. */
+/** The credential settings for an AWS Secret region. Mirrors `v1AwsSecretSpec`. */
 export interface AwsSecretCloud {
-  /** The account's name. */
+  /** The AWS account name. */
   account_name: string;
-  /** The agency. */
+  /** The agency name used to request credentials from the access portal. */
   agency: string;
-  /** Whether the access portal's certificate is checked. */
+  /**
+   * Whether access portal (CAP) validation is enabled. Palette uses this flag to rotate the Secret region's
+   * credentials.
+   */
   is_cap_validation_enabled: boolean;
-  /** The mission. */
+  /** The mission name used to request credentials from the access portal. */
   mission: string;
-  /** The prefix of names. */
+  /** The prefix for resource names. */
   name_prefix: string;
-  /** The permission boundary. */
+  /** The IAM permissions boundary. */
   permission_boundary: string;
-  /** The policy. */
+  /** The IAM policy. */
   policy: string;
-  /** The role. */
+  /** The IAM role. */
   role: string;
-  /** How the connection is secured. */
+  /** The TLS settings for the connection. */
   tls: AwsSecretTls | null;
 }
 
-/** Where the credentials of a secret cloud are. Mirrors `v1AwsSecretSpec`. */
+/** The credential settings for an AWS Secret region. Mirrors `v1AwsSecretSpec`. */
 export interface AwsSecretCloudOptions {
-  /** The account's name. */
+  /** The AWS account name. */
   account_name?: string | undefined;
-  /** The agency. */
+  /** The agency name used to request credentials from the access portal. */
   agency?: string | undefined;
-  /** Whether the access portal's certificate is checked. */
+  /**
+   * Whether access portal (CAP) validation is enabled. Palette uses this flag to rotate the Secret region's
+   * credentials.
+   */
   is_cap_validation_enabled?: boolean | undefined;
-  /** The mission. */
+  /** The mission name used to request credentials from the access portal. */
   mission?: string | undefined;
-  /** The prefix of names. */
+  /** The prefix for resource names. */
   name_prefix?: string | undefined;
-  /** The permission boundary. */
+  /** The IAM permissions boundary. */
   permission_boundary?: string | undefined;
-  /** The policy. */
+  /** The IAM policy. */
   policy?: string | undefined;
-  /** The role. */
+  /** The IAM role. */
   role?: string | undefined;
-  /** The certificate authority, in PEM. */
+  /** The PEM-encoded CA certificate. */
   ca?: string | undefined;
-  /** The client's certificate, in PEM. */
+  /** The PEM-encoded client certificate. */
   cert?: string | undefined;
-  /** The client's key, in PEM. */
+  /** The PEM-encoded client private key. */
   key?: string | Secret | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How the connection to a secret cloud is secured. Mirrors `v1AwsSecretTlsConfig`. */
+/** The TLS settings for connecting to an AWS Secret region. Mirrors `v1AwsSecretTlsConfig`. */
 export interface AwsSecretTls {
-  /** The certificate authority, in PEM. */
+  /** The PEM-encoded CA certificate. */
   ca: string;
-  /** The client's certificate, in PEM. */
+  /** The PEM-encoded client certificate. */
   cert: string;
-  /** The client's key, in PEM. */
+  /** The PEM-encoded client private key. */
   key: string | null;
 }

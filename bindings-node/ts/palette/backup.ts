@@ -6,206 +6,206 @@ import type { Actor, Schedule } from './feature.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ClusterResourceMode } from './policy.js';
 
-/** A backup. Mirrors `v1BackupStatusMeta`. */
+/** One backup of a cluster. Mirrors `v1BackupStatusMeta`. */
 export interface Backup {
-  /** The name. */
+  /** The name of the backup. */
   name: string;
-  /** Where it is. */
+  /** The current status of the backup. */
   status: BackupStatus | null;
-  /** The namespaces that it holds. */
+  /** The namespaces that the backup includes. */
   namespaces: string[];
-  /** When it is deleted. */
+  /** When the backup expires and is deleted. */
   expiry_date: string | null;
 }
 
-/** What a backup holds, and when it is made by itself. Mirrors `v1ClusterBackupConfig`. */
+/** The content, location and schedule of backups. Mirrors `v1ClusterBackupConfig`. */
 export interface BackupConfig {
-  /** The location's name. */
+  /** The name of the backup location. */
   location_name: string;
-  /** Where they are stored. */
+  /** The UID of the backup location. */
   location_uid: string;
   /** The backup's name. */
   name: string;
-  /** The prefix of the backups' names. */
+  /** The prefix for backup names. */
   prefix: string;
-  /** How long they are kept, in hours. */
+  /** The retention period of the backups, in hours. */
   keep_hours: number;
-  /** Whether disks are included. */
+  /** Whether the backup includes persistent volumes. */
   include_all_disks: boolean;
-  /** Which cluster-wide resources are included. */
+  /** Which cluster-scoped resources the backup includes. */
   include_cluster_resource_mode: ClusterResourceMode | null;
-  /** Whether cluster-wide resources are included; older than the mode. */
+  /** Whether the backup includes cluster-scoped resources. Superseded by `include_cluster_resource_mode`. */
   include_cluster_resources: boolean;
-  /** The location's kind, e.g. `s3` or `minio`. */
+  /** The type of the backup location, such as `s3` or `minio`. */
   location_kind: string;
-  /** The namespaces; all if there are none. */
+  /** The namespaces to back up. Empty means all namespaces. */
   namespaces: string[];
-  /** When, in cron's syntax. */
+  /** The schedule, as a cron expression. */
   schedule: Schedule | null;
 }
 
-/** What a backup holds. Mirrors `v1BackupStatusConfig`. */
+/** The resources that a backup includes. Mirrors `v1BackupStatusConfig`. */
 export interface BackupContent {
-  /** Whether disks are included. */
+  /** Whether the backup includes persistent volumes. */
   include_all_disks: boolean;
-  /** Which cluster-wide resources are included. */
+  /** Which cluster-scoped resources the backup includes. */
   include_cluster_resource_mode: ClusterResourceMode | null;
-  /** Whether cluster-wide resources are included; older than the mode. */
+  /** Whether the backup includes cluster-scoped resources. Superseded by `include_cluster_resource_mode`. */
   include_cluster_resources: boolean;
-  /** The namespaces. */
+  /** The namespaces that the backup includes. */
   namespaces: string[];
 }
 
-/** Where a backup is stored. Mirrors `v1BackupLocationConfig`. */
+/** A reference to the location where a backup is stored. Mirrors `v1BackupLocationConfig`. */
 export interface BackupLocationReference {
-  /** The name. */
+  /** The name of the backup location. */
   name: string;
-  /** The kind. */
+  /** The type of the backup location. */
   kind: string;
-  /** The uid. */
+  /** The UID of the backup location. */
   uid: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** A request for backups, and what came of it. Mirrors `v1ClusterBackupStatusMeta`. */
+/** A backup request and its results. Mirrors `v1ClusterBackupStatusMeta`. */
 export interface BackupRequest {
-  /** Who asked for it. */
+  /** The user or system component that made the request. */
   actor: Actor | null;
-  /** What they hold. */
+  /** What the backups include. */
   content: BackupContent | null;
-  /** Where they are stored. */
+  /** The location where the backups are stored. */
   location: BackupLocationReference | null;
-  /** The uid. */
+  /** The UID of the backup request. */
   uid: string;
-  /** The backups. */
+  /** The backups that the request created. */
   backups: Backup[];
-  /** What was restored of them. */
+  /** The restores that were made from these backups. */
   restores: RestoreReference[];
-  /** Where it is; a free word. */
+  /** The state of the backup request, as a free-form string from Palette. */
   state: string;
 }
 
-/** Where a backup is. Mirrors `v1BackupState`. */
+/** The status of a backup. Mirrors `v1BackupState`. */
 export interface BackupStatus {
-  /** When it was made. */
+  /** When the backup was taken. */
   time: string | null;
-  /** Where its deletion is; a free word. */
+  /** The state of the backup's deletion, as a free-form string from Palette. */
   delete_state: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** Where it is; a free word. */
+  /** The state of the backup, as a free-form string from Palette. */
   state: string;
 }
 
-/** The backups of a cluster. Mirrors `v1ClusterBackup`. */
+/** The backup schedule and backup history of a cluster. Mirrors `v1ClusterBackup`. */
 export interface Backups {
-  /** Name and uid. */
+  /** The backup configuration's metadata, including its name and UID. */
   metadata: Metadata;
-  /** When backups are made by themselves. */
+  /** The backup schedule. */
   spec: BackupsSpec;
-  /** The backups that there are. */
+  /** The existing backups. */
   status: BackupsStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** When backups are made by themselves. Mirrors `v1ClusterBackupSpec`. */
+/** The backup schedule of a cluster. Mirrors `v1ClusterBackupSpec`. */
 export interface BackupsSpec {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** What is made, and when. */
+  /** The schedule and content of the backups. */
   config: BackupConfig | null;
 }
 
-/** The backups that there are. Mirrors `v1ClusterBackupStatus`. */
+/** The backup history of a cluster. Mirrors `v1ClusterBackupStatus`. */
 export interface BackupsStatus {
-  /** The requests for backups, with what came of them. */
+  /** The backup requests and their results. */
   requests: BackupRequest[];
 }
 
-/** Something that was restored to a cluster. Mirrors `v1ClusterRestoreStatusMeta`. */
+/** One restore of a backup to a cluster. Mirrors `v1ClusterRestoreStatusMeta`. */
 export interface Restore {
-  /** Who asked for it. */
+  /** The user or system component that made the request. */
   actor: Actor | null;
   /** The backup's name. */
   backup_name: string;
-  /** The uid of the request that made the backup. */
+  /** The UID of the request that created the backup. */
   backup_request_uid: string;
-  /** The uid of the request. */
+  /** The UID of the restore request. */
   uid: string;
-  /** How it ended. */
+  /** The result of the restore. */
   result: RestoreResult | null;
-  /** The cluster that the backup was made of. */
+  /** The cluster that the backup was taken from. */
   source: Reference | null;
-  /** Where it is; a free word. */
+  /** The state of the restore, as a free-form string from Palette. */
   state: string;
 }
 
-/** What to restore, and to which cluster. Mirrors `v1ClusterRestoreConfig`. */
+/** The backup to restore and the destination cluster. Mirrors `v1ClusterRestoreConfig`. */
 export interface RestoreOptions {
   /** The backup's name. */
   backup_name: string;
-  /** The uid of the request that made the backup. */
+  /** The UID of the request that created the backup. */
   backup_request_uid: string;
-  /** The cluster to restore to. */
+  /** The UID of the cluster to restore to. */
   cluster_uid: string | Pick<Cluster, 'metadata'>;
-  /** Which cluster-wide resources are restored. */
+  /** Which cluster-scoped resources to restore. */
   cluster_resources?: ClusterResourceMode | undefined;
-  /** The namespaces to restore; all if there are none. */
+  /** The namespaces to restore. Empty means all namespaces. */
   namespaces?: Many<string> | undefined;
-  /** Whether services keep their node ports. */
+  /** Whether restored services keep their original node ports. */
   preserve_node_ports?: boolean | undefined;
-  /** Whether disks are restored. */
+  /** Whether to restore persistent volumes. */
   restore_pvs?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Something that was restored of a backup. Mirrors `v1BackupRestoreStatusMeta`. */
+/** A reference to a restore that was made from a backup. Mirrors `v1BackupRestoreStatusMeta`. */
 export interface RestoreReference {
   /** The backup's name. */
   backup_name: string;
-  /** The cluster that it was restored to. */
+  /** The cluster that the backup was restored to. */
   cluster: Reference | null;
-  /** Where it is; a free word. */
+  /** The state of the restore, as a free-form string from Palette. */
   state: string;
 }
 
-/** How a restore ended. Mirrors `v1RestoreStatusMeta`. */
+/** The result of a restore. Mirrors `v1RestoreStatusMeta`. */
 export interface RestoreResult {
-  /** Whether it succeeded. */
+  /** Whether the restore succeeded. */
   is_succeeded: boolean;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** When. */
+  /** When the restore ran. */
   time: string | null;
 }
 
-/** What was restored to a cluster. Mirrors `v1ClusterRestore`. */
+/** The restore history of a cluster. Mirrors `v1ClusterRestore`. */
 export interface Restores {
-  /** Name and uid. */
+  /** The restore history's metadata, including its name and UID. */
   metadata: Metadata;
-  /** The cluster. */
+  /** Identifies the cluster that the backups were restored to. */
   spec: RestoresSpec;
-  /** What was restored. */
+  /** The restores and their results. */
   status: RestoresStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** The cluster that something was restored to. Mirrors `v1ClusterRestoreSpec`. */
+/** Identifies the cluster that backups were restored to. Mirrors `v1ClusterRestoreSpec`. */
 export interface RestoresSpec {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
 }
 
-/** What was restored to a cluster. Mirrors `v1ClusterRestoreStatus`. */
+/** The list of restores to a cluster. Mirrors `v1ClusterRestoreStatus`. */
 export interface RestoresStatus {
-  /** What was restored. */
+  /** The restores and their results. */
   restores: Restore[];
 }

@@ -5,153 +5,153 @@ import type { AwsAccount, AwsCredentials } from './aws.js';
 import type { Metadata, Reference } from './metadata.js';
 
 /**
- * What keeps backups. Mirrors `v1LocationType`.
+ * The storage provider of a backup location. Mirrors `v1LocationType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const StorageKind = {
-  /** AWS S3, or what speaks like it. */
+  /** AWS S3 or an S3-compatible store. */
   S3: 's3',
   /** Google Cloud Storage. */
   Gcp: 'gcp',
-  /** MinIO. */
+  /** A MinIO object store. */
   Minio: 'minio',
 } as const;
 export type StorageKind = (typeof StorageKind)[keyof typeof StorageKind];
 
-/** A store for backups in a list. Mirrors `v1UserAssetsLocation`. */
+/** A summary of a backup location, as returned by list calls. Mirrors `v1UserAssetsLocation`. */
 export interface BackupLocation {
-  /** Name and uid. */
+  /** The backup location's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it is. */
+  /** The specification of the backup location. */
   spec: BackupLocationSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which stores to list, and in which order. */
+/** Filter and sort options for listing backup locations. */
 export interface BackupLocationFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a listed store for backups is. Mirrors `v1UserAssetsLocationSpec`. */
+/** The provider and default flag of a backup location. Mirrors `v1UserAssetsLocationSpec`. */
 export interface BackupLocationSpec {
-  /** Whether it is the default. */
+  /** Whether this is the default backup location. */
   is_default: boolean;
-  /** Disks, per hour. */
+  /** The storage provider: S3, Google Cloud Storage or MinIO. */
   storage: StorageKind | null;
-  /** The kind, as a free word. */
+  /** The type of the backup location, as a free-form string. */
   kind: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** A bucket of AWS S3, or of what speaks like it. Mirrors `v1S3StorageConfig`. */
+/** An AWS S3 or S3-compatible bucket. Mirrors `v1S3StorageConfig`. */
 export interface Bucket {
-  /** The name. */
+  /** The name of the bucket. */
   name: string;
-  /** The certificate authority of the store, in PEM. */
+  /** The PEM-encoded CA certificate of the object store. */
   ca_cert: string;
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials: AwsAccount | null;
-  /** The region. */
+  /** The AWS region. */
   region: string;
-  /** Whether the bucket stands in the path. */
+  /** Whether to use path-style S3 URLs, which put the bucket name in the path. */
   s3_force_path_style: boolean;
-  /** The address of a store that is not AWS. */
+  /** The endpoint URL of an S3-compatible store. Not needed for AWS. */
   s3_url: string;
-  /** Whether disks are copied file by file. */
+  /** Whether to back up volumes file by file with restic. */
   use_restic: boolean;
 }
 
-/** A bucket of AWS S3 that is to be checked. Mirrors `v1AwsS3BucketCredentials`. */
+/** An AWS S3 bucket and the credentials to validate against it. Mirrors `v1AwsS3BucketCredentials`. */
 export interface BucketCheckOptions {
   /** The bucket's name. */
   bucket: string;
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials: AwsCredentials;
   /** The folder in the bucket. */
   folder?: string | undefined;
-  /** The region. */
+  /** The AWS region. */
   region: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A bucket for backups. Mirrors `v1UserAssetsLocationS3`. */
+/** A backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3`. */
 export interface BucketLocation {
-  /** Name and uid. */
+  /** The backup location's metadata, including its name and UID. */
   metadata: Metadata;
-  /** Where it is. */
+  /** The bucket settings of the backup location. */
   spec: BucketLocationSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** A bucket for backups as it is to be. Mirrors `v1UserAssetsLocationS3`. */
+/** The desired configuration of a backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3`. */
 export interface BucketLocationOptions {
-  /** The name. */
+  /** The name of the backup location. */
   name: string;
   /** The bucket's name. */
   bucket: string;
-  /** The certificate authority of the store, in PEM. */
+  /** The PEM-encoded CA certificate of the object store. */
   ca_cert?: string | undefined;
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials: AwsCredentials;
-  /** The region. */
+  /** The AWS region. */
   region: string;
-  /** Whether the bucket stands in the path. */
+  /** Whether to use path-style S3 URLs, which put the bucket name in the path. */
   s3_force_path_style?: boolean | undefined;
-  /** The address of a store that is not AWS. */
+  /** The endpoint URL of an S3-compatible store. Not needed for AWS. */
   s3_url?: string | undefined;
-  /** Whether disks are copied file by file. */
+  /** Whether to back up volumes file by file with restic. */
   use_restic?: boolean | undefined;
-  /** Whether it is the default. */
+  /** Whether this is the default backup location. */
   is_default?: boolean | undefined;
-  /** The kind, as a free word. */
+  /** The type of the backup location, as a free-form string. */
   kind?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where a bucket for backups is. Mirrors `v1UserAssetsLocationS3Spec`. */
+/** The settings of a backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3Spec`. */
 export interface BucketLocationSpec {
-  /** The bucket. */
+  /** The bucket and its connection settings. */
   bucket: Bucket | null;
-  /** Whether it is the default. */
+  /** Whether this is the default backup location. */
   is_default: boolean;
-  /** The kind, as a free word. */
+  /** The type of the backup location, as a free-form string. */
   kind: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** Stores that keep backups. */
+/** Manages backup locations, the object stores that hold backups. */
 export class BackupLocations extends Calls {
   /**
-   * All of them.
+   * Lists all backup locations.
    *
-   * Mirrors `GET /v1/users/assets/locations`.
+   * Calls `GET /v1/users/assets/locations`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: BackupLocationFilter & CallOptions, call?: CallOptions): Promise<List<BackupLocation>> {
     return this._list('BackupLocations.list', {}, definite(filter), call);
   }
 
   /**
-   * A bucket of AWS S3.
+   * Gets an AWS S3 backup location.
    *
-   * Mirrors `GET /v1/users/assets/locations/s3/{uid}`.
+   * Calls `GET /v1/users/assets/locations/s3/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
    */
@@ -160,9 +160,9 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * A bucket of MinIO.
+   * Gets a MinIO backup location.
    *
-   * Mirrors `GET /v1/users/assets/locations/minio/{uid}`.
+   * Calls `GET /v1/users/assets/locations/minio/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
    */
@@ -171,42 +171,42 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * Adds a bucket of AWS S3 and returns its uid.
+   * Creates an AWS S3 backup location and returns its UID.
    *
-   * Mirrors `POST /v1/users/assets/locations/s3`.
+   * Calls `POST /v1/users/assets/locations/s3`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async createS3(options: BucketLocationOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('BackupLocations.create_s3', {}, options, call);
   }
 
   /**
-   * Checks whether Palette can write to a bucket of AWS S3.
+   * Checks whether Palette can write to an AWS S3 bucket.
    *
-   * Mirrors `POST /v1/clouds/aws/s3/validate`.
+   * Calls `POST /v1/clouds/aws/s3/validate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async validateS3(options: BucketCheckOptions & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('BackupLocations.validate_s3', {}, options, call);
   }
 
   /**
-   * Adds a bucket of MinIO and returns its uid.
+   * Creates a MinIO backup location and returns its UID.
    *
-   * Mirrors `POST /v1/users/assets/locations/minio`.
+   * Calls `POST /v1/users/assets/locations/minio`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async createMinio(options: BucketLocationOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('BackupLocations.create_minio', {}, options, call);
   }
 
   /**
-   * Replaces a bucket of AWS S3.
+   * Replaces the settings of an AWS S3 backup location.
    *
-   * Mirrors `PUT /v1/users/assets/locations/s3/{uid}`.
+   * Calls `PUT /v1/users/assets/locations/s3/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
    */
@@ -219,9 +219,9 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * Replaces a bucket of MinIO.
+   * Replaces the settings of a MinIO backup location.
    *
-   * Mirrors `PUT /v1/users/assets/locations/minio/{uid}`.
+   * Calls `PUT /v1/users/assets/locations/minio/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
    */
@@ -234,9 +234,9 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * Makes a store the default.
+   * Sets the default backup location.
    *
-   * Mirrors `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
+   * Calls `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
    */
@@ -245,9 +245,9 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * Removes a store of any kind. The backups in it stay.
+   * Deletes a backup location of any type. The backups stored in it are kept.
    *
-   * Mirrors `DELETE /v1/users/assets/locations/{uid}`.
+   * Calls `DELETE /v1/users/assets/locations/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
    */
@@ -256,9 +256,9 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * The clusters whose backups a store keeps.
+   * Lists the clusters that use a backup location.
    *
-   * Mirrors `GET /v1/spectroclusters/features/backup/locations/{uid}`.
+   * Calls `GET /v1/spectroclusters/features/backup/locations/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
    */

@@ -1,27 +1,27 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** A certificate. Mirrors `v1Certificate`. */
+/** A control plane certificate and its expiry date. Mirrors `v1Certificate`. */
 export interface Certificate {
-  /** When it ends. */
+  /** When the certificate expires. */
   expiry: string | null;
-  /** The name. */
+  /** The name of the certificate. */
   name: string;
 }
 
-/** A certificate authority and what it has signed. Mirrors `v1CertificateAuthority`. */
+/** A certificate authority (CA) and the certificates that it has signed. Mirrors `v1CertificateAuthority`. */
 export interface CertificateAuthority {
-  /** The certificates. */
+  /** The certificates that this CA has signed. */
   certificates: Certificate[];
-  /** When it ends. */
+  /** When the certificate authority expires. */
   expiry: string | null;
-  /** The name. */
+  /** The name of the certificate authority. */
   name: string;
 }
 
 /** The certificates of one control-plane node. Mirrors `v1MachineCertificate`. */
 export interface NodeCertificates {
-  /** The authorities and their certificates. */
+  /** The certificate authorities (CAs) on the node, with the certificates that each has signed. */
   authorities: CertificateAuthority[];
-  /** The node. */
+  /** The name of the node. */
   name: string;
 }

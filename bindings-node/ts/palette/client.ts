@@ -36,203 +36,223 @@ import { TenantSettings } from './tenant.js';
 import { type User, Users } from './user.js';
 import { Workspaces } from './workspace.js';
 
-/** All calls of the client. */
+/** The client's API calls. */
 export abstract class ClientCalls extends AnyClient {
-  /** API keys. */
+  /** Manages Palette API keys. */
   get apiKeys(): ApiKeys {
     return this._group(ApiKeys);
   }
 
-  /** Stores that keep backups. */
+  /** Manages backup locations, the object stores that hold backups. */
   get backupLocations(): BackupLocations {
     return this._group(BackupLocations);
   }
 
-  /** OCI registries with a name and a password. */
+  /** Manages OCI registries that use basic authentication. */
   get basicOciRegistries(): BasicOciRegistries {
     return this._group(BasicOciRegistries);
   }
 
-  /** One MAAS account, by its uid. */
+  /** Operates on one MAAS cloud account, identified by UID or name. */
   cloudAccount(uid: string | Pick<CloudAccount, 'metadata'>): CloudAccountHandle {
     return new CloudAccountHandle(this._connection, { uid: key(this, 'CloudAccountHandle', 'uid', uid) });
   }
 
-  /** MAAS accounts. */
+  /** Lists, creates and validates MAAS cloud accounts. */
   get cloudAccounts(): CloudAccounts {
     return this._group(CloudAccounts);
   }
 
-  /** What a cluster asks of MAAS, by the uid in `spec.cloud_config_ref` of the cluster. */
+  /**
+   * Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
+   * cluster's `spec.cloud_config_ref`.
+   */
   cloudConfig(uid: string | Pick<CloudConfig, 'metadata'>): CloudConfigHandle {
     return new CloudConfigHandle(this._connection, { uid: key(this, 'CloudConfigHandle', 'uid', uid) });
   }
 
-  /** Cluster groups. */
+  /** Manages cluster groups. */
   get clusterGroups(): ClusterGroups {
     return this._group(ClusterGroups);
   }
 
-  /** One cluster, by its uid. */
+  /**
+   * Operates on one cluster, identified by UID or name.
+   *
+   * Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete
+   * it. Creating the handle does not send a request.
+   */
   cluster(uid: string | Pick<Cluster, 'metadata'>): ClusterHandle {
     return new ClusterHandle(this._connection, { uid: key(this, 'ClusterHandle', 'uid', uid) });
   }
 
-  /** One cluster profile, by its uid. */
+  /** Operates on one cluster profile, identified by UID or as `name@version`. */
   clusterProfile(uid: string | Pick<ClusterProfile, 'metadata'>): ClusterProfileHandle {
     return new ClusterProfileHandle(this._connection, { uid: key(this, 'ClusterProfileHandle', 'uid', uid) });
   }
 
-  /** Cluster profiles. */
+  /** Lists, creates, imports and deletes cluster profiles. */
   get clusterProfiles(): ClusterProfiles {
     return this._group(ClusterProfiles);
   }
 
-  /** Cluster templates. */
+  /** Manages cluster templates. */
   get clusterTemplates(): ClusterTemplates {
     return this._group(ClusterTemplates);
   }
 
-  /** Clusters. */
+  /**
+   * Lists, validates, creates and imports clusters.
+   *
+   * To act on one existing cluster, use `ClusterHandle`.
+   */
   get clusters(): Clusters {
     return this._group(Clusters);
   }
 
-  /** The tenant's audit log in AWS CloudWatch, by the uid that `Client.whoami` tells. */
+  /** Manages the export of the tenant's audit log to AWS CloudWatch. Get the tenant UID from `Client.whoami`. */
   dataSinks(tenant_uid: string): DataSinks {
     return new DataSinks(this._connection, { tenant_uid: key(this, 'DataSinks', 'tenant_uid', tenant_uid) });
   }
 
-  /** OCI registries of AWS (ECR). */
+  /** Manages OCI registries in Amazon ECR. */
   get ecrRegistries(): EcrRegistries {
     return this._group(EcrRegistries);
   }
 
-  /** One private cloud gateway, by its uid. */
+  /**
+   * Operates on one Private Cloud Gateway, identified by UID or name.
+   *
+   * Use the handle to configure, update and delete the gateway, and to validate MAAS credentials through it.
+   */
   gateway(uid: string | Pick<Gateway, 'metadata'>): GatewayHandle {
     return new GatewayHandle(this._connection, { uid: key(this, 'GatewayHandle', 'uid', uid) });
   }
 
-  /** The tenant's private cloud gateways. */
+  /** Lists, registers and migrates the tenant's Private Cloud Gateways. */
   get gateways(): Gateways {
     return this._group(Gateways);
   }
 
-  /** Registries of Helm charts. */
+  /** Manages Helm chart registries. */
   get helmRegistries(): HelmRegistries {
     return this._group(HelmRegistries);
   }
 
-  /** The pools of fixed addresses of one gateway. */
+  /** Manages the static IP pools of one gateway. */
   ipPools(gateway_uid: string | Pick<Gateway, 'metadata'>): IpPools {
     return new IpPools(this._connection, { gateway_uid: key(this, 'IpPools', 'gateway_uid', gateway_uid) });
   }
 
-  /** Maintenance policies. */
+  /** Manages maintenance policies. */
   get maintenancePolicies(): MaintenancePolicies {
     return this._group(MaintenancePolicies);
   }
 
-  /** One node pool, by the uid of its cluster's cloud configuration and its name. */
+  /**
+   * Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+   *
+   * Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+   */
   nodePool(cloud_config_uid: string | Pick<CloudConfig, 'metadata'>, pool: string | Pick<NodePool, 'name'>): NodePoolHandle {
     return new NodePoolHandle(this._connection, { cloud_config_uid: key(this, 'NodePoolHandle', 'cloud_config_uid', cloud_config_uid), pool: key(this, 'NodePoolHandle', 'pool', pool) });
   }
 
-  /** What waits for a decision, in the whole scope. */
+  /** Manages the notifications in the client's project or tenant. */
   get notifications(): Notifications {
     return this._group(Notifications);
   }
 
-  /** OCI registries of every kind. */
+  /** Lists OCI registries of all types. */
   get ociRegistries(): OciRegistries {
     return this._group(OciRegistries);
   }
 
-  /** Registries of packs. */
+  /** Lists and synchronizes pack registries. */
   get packRegistries(): PackRegistries {
     return this._group(PackRegistries);
   }
 
-  /** The packs of all registries. */
+  /** Searches and reads the packs in all registries. */
   get packs(): Packs {
     return this._group(Packs);
   }
 
-  /** The macros of one project. */
+  /** Manages the macros of one project. */
   projectMacros(project_uid: string | Pick<Project, 'metadata'>): ProjectMacros {
     return new ProjectMacros(this._connection, { project_uid: key(this, 'ProjectMacros', 'project_uid', project_uid) });
   }
 
-  /** Projects. */
+  /** Manages projects. */
   get projects(): Projects {
     return this._group(Projects);
   }
 
-  /** The registries of all kinds. */
+  /** Lists and finds registries of all types. */
   get registries(): Registries {
     return this._group(Registries);
   }
 
-  /** Roles. */
+  /** Manages roles. */
   get roles(): Roles {
     return this._group(Roles);
   }
 
-  /** The tenant's audit log in Splunk, by the uid that `Client.whoami` tells. */
+  /** Manages the export of the tenant's audit log to Splunk. Get the tenant UID from `Client.whoami`. */
   splunkSinks(tenant_uid: string): SplunkSinks {
     return new SplunkSinks(this._connection, { tenant_uid: key(this, 'SplunkSinks', 'tenant_uid', tenant_uid) });
   }
 
-  /** SSH keys. */
+  /** Manages SSH keys. */
   get sshKeys(): SshKeys {
     return this._group(SshKeys);
   }
 
-  /** Tag filters of the tenant. */
+  /** Manages the tenant's tag filters, which select resources for resource roles. */
   get tagFilters(): TagFilters {
     return this._group(TagFilters);
   }
 
-  /** Teams. */
+  /** Manages teams. */
   get teams(): Teams {
     return this._group(Teams);
   }
 
-  /** The macros of the tenant. */
+  /** Manages the macros of the tenant. */
   tenantMacros(tenant_uid: string): TenantMacros {
     return new TenantMacros(this._connection, { tenant_uid: key(this, 'TenantMacros', 'tenant_uid', tenant_uid) });
   }
 
-  /** Settings of the tenant, by the uid that `Client.whoami` tells. */
+  /** Manages the tenant's settings. Get the tenant UID from `Client.whoami`. */
   tenantSettings(tenant_uid: string): TenantSettings {
     return new TenantSettings(this._connection, { tenant_uid: key(this, 'TenantSettings', 'tenant_uid', tenant_uid) });
   }
 
-  /** Users of the tenant. */
+  /** Manages the users of the tenant. */
   get users(): Users {
     return this._group(Users);
   }
 
-  /** Workspaces of a project. */
+  /** Manages the workspaces of a project. */
   get workspaces(): Workspaces {
     return this._group(Workspaces);
   }
 
   /**
-   * Checks whether Palette can write to a log in AWS CloudWatch.
+   * Checks whether Palette can write to an AWS CloudWatch log.
    *
-   * Mirrors `POST /v1/clouds/aws/cloudwatch/validate`.
+   * Calls `POST /v1/clouds/aws/cloudwatch/validate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async validateCloudwatch(options: CloudWatchOptions & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Client.validate_cloudwatch', {}, options, call);
   }
 
   /**
-   * Collected logs as an archive, by the uid of their `LogRequest`.
+   * Downloads collected logs as an archive. Pass the UID of the `LogRequest`.
    *
-   * Mirrors `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
+   * Calls `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
    *
    * @throws `NOT_FOUND` if there is no such log.
    */
@@ -241,34 +261,35 @@ export abstract class ClientCalls extends AnyClient {
   }
 
   /**
-   * How the users of an organization log in; without a name those of the installation.
+   * Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
+   * require credentials.
    *
-   * Mirrors `GET /v1/auth/org`.
+   * Calls `GET /v1/auth/org`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async logInMethods(options?: { organization?: string | undefined } & CallOptions, call?: CallOptions): Promise<LogInMethods> {
     return this._value('Client.log_in_methods', {}, options, call);
   }
 
   /**
-   * The organizations that the credentials' user belongs to.
+   * Lists the organizations that the current user belongs to.
    *
-   * Mirrors `GET /v1/auth/orgs`.
+   * Calls `GET /v1/auth/orgs`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async organizations(call?: CallOptions): Promise<Organization[]> {
     return this._value('Client.organizations', {}, {}, call);
   }
 
   /**
-   * Logs in with a password. From then on this client, and all that stem from the same one, use the session, which
-   * renews itself before it ends.
+   * Logs in with an email address and password. The client and its clones then use the session, which is renewed
+   * automatically before it expires.
    *
-   * The organization is needed if the address is known to several.
+   * Pass `organization` if the email address belongs to several organizations.
    *
-   * @throws `UNAUTHORIZED` if the password is wrong or a second factor is asked for, and as any call.
+   * @throws `UNAUTHORIZED` if the password is wrong or multi-factor authentication is required.
    */
   logIn(given: ({ email: string; password: string | Secret } & { organization?: string | undefined } & CallOptions)): Promise<void>;
   logIn(
@@ -287,21 +308,21 @@ export abstract class ClientCalls extends AnyClient {
   }
 
   /**
-   * Who the credentials belong to: the cheapest way to find out whether they are accepted.
+   * Gets the user that the credentials belong to. This is the cheapest way to check that the credentials are valid.
    *
-   * Mirrors `GET /v1/users/info`.
+   * Calls `GET /v1/users/info`.
    *
-   * @throws `UNAUTHORIZED` if they are not accepted.
+   * @throws `UNAUTHORIZED` if Palette rejects the credentials.
    */
   async whoami(call?: CallOptions): Promise<User> {
     return this._value('Client.whoami', {}, {}, call);
   }
 
   /**
-   * The roles that the credentials have here: those in the tenant and, if the client works in a project, those in
-   * the project, those that come from teams among them.
+   * Lists the current user's roles. Includes tenant roles, roles in the client's project if it has one, and roles
+   * inherited from teams.
    *
-   * @throws `FORBIDDEN` if they may not read users, which needs a role in the tenant.
+   * @throws `FORBIDDEN` if you lack permission to read users, which requires a tenant role.
    */
   async myRoles(call?: CallOptions): Promise<Reference[]> {
     return this._value('Client.my_roles', {}, {}, call);

@@ -5,123 +5,129 @@ import type { Gateway } from './gateway.js';
 import type { MaasDomain, MaasResourcePool, MaasSubnet, MaasTag, MaasZone } from './maas_properties.js';
 import type { Metadata } from './metadata.js';
 
-/** A MAAS account. Mirrors `v1MaasAccount`. */
+/**
+ * A MAAS cloud account: the endpoint and API key that Palette uses to reach a MAAS region. Mirrors
+ * `v1MaasAccount`.
+ */
 export interface CloudAccount {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name, uid; the gateway is the annotation `overlordUid`. */
+  /** The account's metadata, including its name and UID. The `overlordUid` annotation identifies its gateway. */
   metadata: Metadata;
-  /** How MAAS is reached. */
+  /** The MAAS endpoint and API key. */
   spec: CloudAccountSpec;
-  /** Its state. */
+  /** The current status of the cloud account. */
   status: CloudAccountStatus | null;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which accounts to list, and in which order. */
+/** Filter and sort options for listing cloud accounts. */
 export interface CloudAccountFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer, like `metadata.uid,metadata.name`. All by default. */
+  /** The fields to include in the response, such as `metadata.uid,metadata.name`. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A cloud account as it is to be. Mirrors `v1MaasAccount`. */
+/** The desired configuration of a cloud account. Mirrors `v1MaasAccount`. */
 export interface CloudAccountOptions {
-  /** The name; unique in its scope. */
+  /** The name of the cloud account. Must be unique within its project or tenant. */
   name: string;
-  /** The gateway that reaches MAAS. Without one, Palette itself tries to. */
+  /** The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to MAAS directly. */
   gateway_uid?: string | Pick<Gateway, 'metadata'> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the cloud account. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** How MAAS is reached. The key has to be given at every update: the server does not give it back. */
+  /** The MAAS endpoint and API key. Include the key in every update, because Palette does not return it. */
   credentials: MaasCredentials;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How MAAS is reached. Mirrors `v1MaasCloudAccount`. */
+/** The MAAS connection settings of a cloud account. Mirrors `v1MaasCloudAccount`. */
 export interface CloudAccountSpec {
-  /** MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`. */
+  /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. */
   api_endpoint: string;
-  /** The MAAS API key; the server may send a mask in its place. Never sent back. */
+  /** The MAAS API key. Palette may return a masked value, so the client never sends this value back. */
   api_key: string | null;
-  /** The subnets whose addresses the API server's DNS name prefers, in order. */
+  /** The subnets to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name. */
   preferred_subnets: string[];
 }
 
-/** The state of an account. Mirrors `v1CloudAccountStatus`. */
+/** The status of a cloud account. Mirrors `v1CloudAccountStatus`. */
 export interface CloudAccountStatus {
-  /** A free word. */
+  /** The state of the cloud account, as a free-form string from Palette. */
   state: string;
-  /** When the cloud's token ends, if there is one. */
+  /** When the cloud provider's token expires, if the account uses a token. */
   token_expiry: string | null;
-  /** When the cloud's token was made, if there is one. */
+  /** When the cloud provider's token was generated, if the account uses a token. */
   token_generation_time: string | null;
 }
 
-/** An account of any cloud at a glance. Mirrors `v1CloudAccountSummary`. */
+/** A summary of a cloud account of any cloud type. Mirrors `v1CloudAccountSummary`. */
 export interface CloudAccountSummary {
-  /** The cloud, e.g. `maas`. */
+  /** The cloud type, such as `maas`. */
   kind: string;
-  /** Name, uid; the annotation `scope` says whom it belongs to. */
+  /**
+   * The account's metadata, including its name and UID. The `scope` annotation says whether a project or the tenant
+   * owns it.
+   */
   metadata: Metadata;
-  /** Which account of the cloud it is. */
+  /** Identifies the account at the cloud provider. */
   spec: CloudAccountSummarySpec;
-  /** Its state. */
+  /** The current status of the cloud account. */
   status: CloudAccountStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which accounts of all clouds to list, and in which order. */
+/** Filter and sort options for listing the cloud accounts of all cloud types. */
 export interface CloudAccountSummaryFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which account of its cloud an account is. Mirrors `v1CloudAccountSummary.specSummary`. */
+/** Identifies a cloud account at its cloud provider. Mirrors `v1CloudAccountSummary.specSummary`. */
 export interface CloudAccountSummarySpec {
-  /** The account's id in the cloud. */
+  /** The account ID at the cloud provider. */
   account_id: string;
 }
 
-/** How a gateway reaches MAAS. Mirrors `v1MaasCloudAccount`. */
+/** The endpoint and API key that a gateway uses to connect to MAAS. Mirrors `v1MaasCloudAccount`. */
 export interface MaasCredentials {
-  /** MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`. */
+  /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. */
   endpoint: string;
-  /** The MAAS API key, `consumer:key:secret`. */
+  /** The MAAS API key, in the form `consumer:key:secret`. */
   api_key: string | Secret;
-  /** The subnets (CIDR) whose addresses the API server's DNS name prefers, in order. */
+  /** The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name. */
   preferred_subnets?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** One MAAS account, by its uid. */
+/** Operates on one MAAS cloud account, identified by UID or name. */
 export class CloudAccountHandle extends Calls {
   /** The uid. */
   declare readonly uid: string;
 
   /**
-   * The account.
+   * Gets the cloud account.
    *
-   * Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+   * Calls `GET /v1/cloudaccounts/maas/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -130,9 +136,9 @@ export class CloudAccountHandle extends Calls {
   }
 
   /**
-   * Replaces the account.
+   * Replaces the cloud account's settings.
    *
-   * Mirrors `PUT /v1/cloudaccounts/maas/{uid}`.
+   * Calls `PUT /v1/cloudaccounts/maas/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -140,29 +146,25 @@ export class CloudAccountHandle extends Calls {
     await this._value('CloudAccountHandle.update', {}, options, call);
   }
 
-  /**
-   * Gives the account another name; the key need not be given.
-   *
-   * @throws As any call.
-   */
+  /** Renames the cloud account. You do not need to provide the MAAS API key. */
   async rename(name: string, call?: CallOptions): Promise<void> {
     await this._value('CloudAccountHandle.rename', { name }, {}, call);
   }
 
   /**
-   * Gives the account another MAAS API key and leaves everything else as it is. The gateway tries the new key first:
-   * if MAAS does not accept it, the account keeps the old one.
+   * Replaces the account's MAAS API key without changing other settings. The gateway validates the new key first. If
+   * MAAS rejects it, the account keeps the old key.
    *
-   * @throws `BAD_REQUEST` with the gateway's reason if MAAS does not accept the key, and as any call.
+   * @throws `BAD_REQUEST`, with the reason from the gateway, if MAAS rejects the key.
    */
   async replaceKey(api_key: string | Secret, call?: CallOptions): Promise<void> {
     await this._value('CloudAccountHandle.replace_key', { api_key }, {}, call);
   }
 
   /**
-   * Says where the account's machines stand.
+   * Sets the geographic location of the account's machines.
    *
-   * Mirrors `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
+   * Calls `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -171,20 +173,20 @@ export class CloudAccountHandle extends Calls {
   }
 
   /**
-   * Deletes the account.
+   * Deletes the cloud account.
    *
-   * Mirrors `DELETE /v1/cloudaccounts/maas/{uid}`.
+   * Calls `DELETE /v1/cloudaccounts/maas/{uid}`.
    *
-   * @throws `NOT_FOUND`, or `STATE_CONFLICT` while clusters use it.
+   * @throws `NOT_FOUND` if the account does not exist. `STATE_CONFLICT` if clusters still use it.
    */
   async delete(call?: CallOptions): Promise<void> {
     await this._value('CloudAccountHandle.delete', {}, {}, call);
   }
 
   /**
-   * The availability zones.
+   * Lists the MAAS availability zones.
    *
-   * Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
+   * Calls `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -193,9 +195,9 @@ export class CloudAccountHandle extends Calls {
   }
 
   /**
-   * The DNS domains.
+   * Lists the MAAS DNS domains.
    *
-   * Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
+   * Calls `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -204,9 +206,9 @@ export class CloudAccountHandle extends Calls {
   }
 
   /**
-   * The resource pools.
+   * Lists the MAAS resource pools.
    *
-   * Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
+   * Calls `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -215,9 +217,9 @@ export class CloudAccountHandle extends Calls {
   }
 
   /**
-   * The subnets.
+   * Lists the MAAS subnets.
    *
-   * Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
+   * Calls `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -226,9 +228,9 @@ export class CloudAccountHandle extends Calls {
   }
 
   /**
-   * The tags.
+   * Lists the MAAS tags.
    *
-   * Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
+   * Calls `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -237,21 +239,23 @@ export class CloudAccountHandle extends Calls {
   }
 }
 
-/** MAAS accounts. */
+/** Lists, creates and validates MAAS cloud accounts. */
 export class CloudAccounts extends Calls {
   /**
-   * The accounts, page by page. Mirrors `GET /v1/cloudaccounts/maas`.
+   * Lists the MAAS cloud accounts, one page at a time.
    *
-   * @throws Those of any call.
+   * Calls `GET /v1/cloudaccounts/maas`.
+   *
+   * @throws The errors that any API call can return.
    */
   list(filter?: CloudAccountFilter & CallOptions, call?: CallOptions): Pages<CloudAccount> {
     return this._pages('CloudAccounts.list', {}, () => definite(filter), call);
   }
 
   /**
-   * One account, by its uid or its name.
+   * Gets a cloud account by UID or name.
    *
-   * Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+   * Calls `GET /v1/cloudaccounts/maas/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
@@ -260,44 +264,44 @@ export class CloudAccounts extends Calls {
   }
 
   /**
-   * The account with exactly this name.
+   * Finds a cloud account by exact name.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see.
+   * @throws `NOT_FOUND` if your API key cannot see a cloud account with this name.
    */
   async find(name: string, call?: CallOptions): Promise<CloudAccount> {
     return this._value('CloudAccounts.find', { name }, {}, call);
   }
 
   /**
-   * Creates an account and returns its uid. In the tenant's scope (`tenant()` of the client) all projects may use
-   * it.
+   * Creates a cloud account and returns its UID. An account created in tenant scope (with the client's `tenant()`)
+   * is available to all projects.
    *
-   * Mirrors `POST /v1/cloudaccounts/maas`.
+   * Calls `POST /v1/cloudaccounts/maas`.
    *
-   * @throws `ALREADY_EXISTS` and as any call.
+   * @throws `ALREADY_EXISTS` if the name is in use.
    */
   async create(options: CloudAccountOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('CloudAccounts.create', {}, options, call);
   }
 
   /**
-   * Has Palette itself try these credentials, without a gateway; see `GatewayHandle.validateAccount`. Nothing is
-   * stored.
+   * Validates MAAS credentials directly from Palette, without a gateway. Nothing is stored. To validate through a
+   * gateway, use `GatewayHandle.validateAccount`.
    *
-   * Mirrors `POST /v1/clouds/maas/account/validate`.
+   * Calls `POST /v1/clouds/maas/account/validate`.
    *
-   * @throws `BAD_REQUEST` with the reason if MAAS does not accept them.
+   * @throws `BAD_REQUEST`, with the reason, if MAAS rejects the credentials.
    */
   async validate(credentials: MaasCredentials & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('CloudAccounts.validate', {}, credentials, call);
   }
 
   /**
-   * The accounts of all clouds at a glance, page by page.
+   * Lists summaries of the cloud accounts for all cloud types, one page at a time.
    *
-   * Mirrors `GET /v1/cloudaccounts/summary`.
+   * Calls `GET /v1/cloudaccounts/summary`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   summaries(filter?: CloudAccountSummaryFilter & CallOptions, call?: CallOptions): Pages<CloudAccountSummary> {
     return this._pages('CloudAccounts.summaries', {}, () => definite(filter), call);

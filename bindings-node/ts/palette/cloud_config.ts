@@ -5,112 +5,120 @@ import type { PoolMachines } from './machine.js';
 import type { Condition, Metadata, Reference } from './metadata.js';
 import type { NodePool, NodePoolOptions } from './node_pool.js';
 
-/** The cloud configuration of a cluster. Mirrors `v1MaasCloudConfig`. */
+/** The cloud configuration of a cluster, which holds its MAAS settings and node pools. Mirrors `v1MaasCloudConfig`. */
 export interface CloudConfig {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The cloud configuration's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What is asked. */
+  /** The cloud account, cluster-wide MAAS settings and node pools. */
   spec: CloudConfigSpec;
-  /** What came of it. */
+  /** The provisioning status and node image. */
   status: CloudConfigStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a cluster asks of MAAS. Mirrors `v1MaasCloudConfigSpec`. */
+/** The cloud account, cluster-wide MAAS settings and node pools of a cluster. Mirrors `v1MaasCloudConfigSpec`. */
 export interface CloudConfigSpec {
-  /** The cloud account. */
+  /** The cloud account that the cluster uses. */
   cloud_account_ref: Reference | null;
-  /** What holds for the whole cluster. */
+  /** The MAAS settings that apply to the whole cluster. */
   cluster_config: MaasConfig;
-  /** The node pools. */
+  /** The node pools of the cluster. */
   node_pools: NodePool[];
 }
 
-/** What came of it. Mirrors `v1MaasCloudConfigStatus`. */
+/** The provisioning status and node image of a cloud configuration. Mirrors `v1MaasCloudConfigStatus`. */
 export interface CloudConfigStatus {
-  /** The steps. */
+  /** The conditions that track provisioning. */
   conditions: Condition[];
-  /** The image of the nodes. */
+  /** The OS image of the nodes. */
   node_image: NodeImage | null;
-  /** The image that it was made from. */
+  /** The ID of the source image that the node image was built from. */
   source_image_id: string;
-  /** The digest of the recipe that the image was made by. */
+  /** The digest of the Ansible role that built the node image. */
   ansible_role_digest: string;
-  /** Whether add-ons are part of the image. */
+  /** Whether the node image includes add-on layers. */
   is_addon_layer: boolean;
-  /** The digest of each recipe that the image was made by. */
+  /** The digest of each Ansible role that built the node image. */
   role_digest: Record<string, string>;
-  /** Whether it is an image of Cluster API. */
+  /** Whether the nodes use a Cluster API image. */
   uses_capi_image: boolean;
 }
 
-/** What holds for the whole cluster. Mirrors `v1MaasClusterConfig`. */
+/** The MAAS settings that apply to a whole cluster. Mirrors `v1MaasClusterConfig`. */
 export interface MaasConfig {
-  /** The DNS domain in MAAS; it cannot be changed. */
+  /** The MAAS DNS domain. Cannot be changed after the cluster is created. */
   domain: string;
-  /** NTP servers in place of the image's. */
+  /** NTP servers that override those in the OS image. */
   ntp_servers: string[];
-  /** SSH keys of the user `spectro`. */
+  /** The SSH public keys to install for the `spectro` user on each node. */
   ssh_keys: string[];
-  /** Whether nodes have fixed addresses from an IP pool. */
+  /** Whether nodes get static IP addresses from an IP pool. */
   static_ip: boolean;
-  /** Whether the nodes are made hosts of LXD machines. */
+  /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm: boolean;
-  /** YAML that overrides settings of Cluster API. */
+  /** YAML that overrides Cluster API settings. */
   cluster_api_configuration: string | null;
 }
 
-/** What holds for the whole cluster, as it is to be. What is left out is removed. Mirrors `v1MaasClusterConfig`. */
+/**
+ * The desired MAAS settings for a whole cluster. Settings that you omit are removed. Mirrors
+ * `v1MaasClusterConfig`.
+ */
 export interface MaasConfigOptions {
-  /** The DNS domain in MAAS, as it is: it cannot be changed. */
+  /** The cluster's current MAAS DNS domain. It cannot be changed. */
   domain: string;
-  /** Whether the nodes are made hosts of LXD machines. */
+  /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;
-  /** NTP servers in place of the image's. */
+  /** NTP servers that override those in the OS image. */
   ntp_servers?: Many<string> | undefined;
-  /** SSH keys of the user `spectro`. */
+  /** The SSH public keys to install for the `spectro` user on each node. */
   ssh_keys?: Many<string> | undefined;
-  /** Whether nodes have fixed addresses from an IP pool. */
+  /** Whether nodes get static IP addresses from an IP pool. */
   static_ip?: boolean | undefined;
-  /** YAML that overrides settings of Cluster API. Newer servers only. */
+  /** YAML that overrides Cluster API settings. Requires a recent Palette version. */
   cluster_api_configuration?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An image. Mirrors `v1MaasImage`. */
+/** The OS image of a cluster's nodes. Mirrors `v1MaasImage`. */
 export interface NodeImage {
-  /** The name. */
+  /** The name of the node image. */
   name: string;
-  /** A free word. */
+  /** The state of the node image, as a free-form string from Palette. */
   state: string;
 }
 
-/** What a cluster asks of MAAS, by the uid in `spec.cloud_config_ref` of the cluster. */
+/**
+ * Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
+ * cluster's `spec.cloud_config_ref`.
+ */
 export class CloudConfigHandle extends Calls {
   /** The uid. */
   declare readonly uid: string;
 
   /**
-   * The configuration. Mirrors `GET /v1/cloudconfigs/maas/{configUid}`.
+   * Gets the cloud configuration.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * Calls `GET /v1/cloudconfigs/maas/{configUid}`.
+   *
+   * @throws `NOT_FOUND` if the cloud configuration does not exist.
    */
   async get(call?: CallOptions): Promise<CloudConfig> {
     return this._value('CloudConfigHandle.get', {}, {}, call);
   }
 
   /**
-   * Replaces what holds for the whole cluster: SSH keys, NTP servers. It replaces all nodes, one after the other.
+   * Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
    *
-   * Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
+   * Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
    *
    * @throws `NOT_FOUND` if there is no such cloud config.
    */
@@ -119,27 +127,28 @@ export class CloudConfigHandle extends Calls {
   }
 
   /**
-   * Makes these the only SSH keys of the user `spectro`. It replaces all nodes, one after the other.
+   * Replaces the SSH keys of the `spectro` user. This repaves all nodes, one at a time.
    *
-   * @throws As `CloudConfigHandle.get` and `CloudConfigHandle.update`.
+   * @throws The same errors as `CloudConfigHandle.get` and `CloudConfigHandle.update`.
    */
   async setSshKeys(keys: Many<string>, call?: CallOptions): Promise<void> {
     await this._value('CloudConfigHandle.set_ssh_keys', { keys }, {}, call);
   }
 
   /**
-   * Makes these the only NTP servers; none means the image's. It replaces all nodes, one after the other.
+   * Replaces the cluster's NTP servers. An empty list restores those in the OS image. This repaves all nodes, one at
+   * a time.
    *
-   * @throws As `CloudConfigHandle.get` and `CloudConfigHandle.update`.
+   * @throws The same errors as `CloudConfigHandle.get` and `CloudConfigHandle.update`.
    */
   async setNtpServers(servers: Many<string>, call?: CallOptions): Promise<void> {
     await this._value('CloudConfigHandle.set_ntp_servers', { servers }, {}, call);
   }
 
   /**
-   * Adds a node pool and returns its uid.
+   * Adds a node pool and returns its UID.
    *
-   * Mirrors `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
+   * Calls `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
    *
    * @throws `NOT_FOUND` if there is no such cloud config.
    */
@@ -148,18 +157,18 @@ export class CloudConfigHandle extends Calls {
   }
 
   /**
-   * The node pools, which are part of the configuration.
+   * Lists the node pools in the cloud configuration.
    *
-   * @throws As `CloudConfigHandle.get`.
+   * @throws The same errors as `CloudConfigHandle.get`.
    */
   async nodePools(call?: CallOptions): Promise<NodePool[]> {
     return this._value('CloudConfigHandle.node_pools', {}, {}, call);
   }
 
   /**
-   * The uids of all machines of the cluster, by pool.
+   * Lists the UIDs of all machines in the cluster, grouped by node pool.
    *
-   * Mirrors `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
+   * Calls `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */

@@ -27,273 +27,281 @@ import type { KubeBenchReport, KubeHunterReport, ScanReports, SonobuoyReport, Sy
 import type { ClusterVariables, ProfileValuesOptions } from './variable.js';
 
 /**
- * When a change of profiles is carried out. Mirrors `v1SpcApplySettings.actionType`.
+ * When Palette applies a profile change. Mirrors `v1SpcApplySettings.actionType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ApplyAction = {
-  /** At once. */
+  /** Apply the change immediately. */
   Now: 'DownloadAndInstall',
-  /** When it is asked for. */
+  /** Defer the change until you explicitly apply it. */
   Later: 'DownloadAndInstallLater',
 } as const;
 export type ApplyAction = (typeof ApplyAction)[keyof typeof ApplyAction];
 
 /**
- * Where a cluster is. Mirrors `v1ClusterState`.
+ * The lifecycle state of a cluster.
  *
- * Running does not mean healthy: that is in the overview's `Health`.
+ * A Running cluster is not necessarily healthy. Check `Health` in the cluster overview.
  *
- * Newer servers may send others.
+ * Mirrors `v1ClusterState`.
+ *
+ * A newer server may return other values.
  */
 export const ClusterState = {
-  /** Accepted; also while its gateway is busy. */
+  /** The cluster was accepted, but provisioning has not started, for example because its gateway is busy. */
   Pending: 'Pending',
-  /** Being provisioned. */
+  /** The cluster is being provisioned. */
   Provisioning: 'Provisioning',
-  /** Provisioned. */
+  /** The cluster has been provisioned. */
   Running: 'Running',
-  /** Being deleted. */
+  /** The cluster is being deleted. */
   Deleting: 'Deleting',
-  /** Deleted; the record stays for a while. */
+  /** The cluster has been deleted. Palette keeps its record for some time. */
   Deleted: 'Deleted',
-  /** Failed. */
+  /** The cluster is in an error state. */
   Error: 'Error',
-  /** Being imported. */
+  /** The cluster is being imported. */
   Importing: 'Importing',
-  /** Its agent does not report. */
+  /** The cluster's Palette agent is not reporting. */
   Unknown: 'Unknown',
 } as const;
 export type ClusterState = (typeof ClusterState)[keyof typeof ClusterState];
 
 /**
- * Who manages a cluster. Mirrors `v1ClusterType` and, when read, the `Alloy…` values.
+ * How Palette manages a cluster. The `Alloy…` values appear only in responses.
  *
- * Newer servers may send others.
+ * Mirrors `v1ClusterType`.
+ *
+ * A newer server may return other values.
  */
 export const ClusterType = {
-  /** Palette made it. */
+  /** Palette provisioned the cluster and manages it. */
   PureManage: 'PureManage',
-  /** Palette was attached to it. */
+  /** Palette is attached to a cluster that it did not provision. */
   PureAttach: 'PureAttach',
-  /** Imported, watched only. */
+  /** An imported cluster that Palette only monitors. */
   AlloyMonitor: 'AlloyMonitor',
-  /** Imported, with add-ons. */
+  /** An imported cluster on which Palette manages add-ons. */
   AlloyAssist: 'AlloyAssist',
-  /** Imported, fully managed. */
+  /** An imported cluster that Palette fully manages. */
   AlloyExtend: 'AlloyExtend',
 } as const;
 export type ClusterType = (typeof ClusterType)[keyof typeof ClusterType];
 
-/** A service of an add-on. Mirrors `v1SpectroClusterAddOnService`. */
+/** A service that an add-on exposes. Mirrors `v1SpectroClusterAddOnService`. */
 export interface AddOnService {
-  /** The address. */
+  /** The endpoint of the service. */
   endpoint: string;
-  /** The name. */
+  /** The name of the service. */
   name: string;
 }
 
-/** Where an API server is. Mirrors `v1APIEndpoint`. */
+/** The endpoint of a Kubernetes API server. Mirrors `v1APIEndpoint`. */
 export interface ApiEndpoint {
-  /** The host. */
+  /** The hostname or IP address of the API server. */
   host: string;
-  /** The port. */
+  /** The port of the API server. */
   port: number;
 }
 
-/** Whether a change of profiles waits. Mirrors `v1SpcApply`. */
+/** The status of a pending profile change on a cluster. Mirrors `v1SpcApply`. */
 export interface ApplyStatus {
-  /** When it is carried out. */
+  /** Whether the change is applied immediately or deferred. */
   action_type: ApplyAction | null;
-  /** Whether it can be carried out. */
+  /** Whether the change is ready to be applied. */
   can_be_applied: boolean;
-  /** When it was last carried out. */
+  /** When a profile change was last applied. */
   patch_applied_time: string | null;
-  /** When it last changed. */
+  /** When the profile change was last modified. */
   last_modified_time: string | null;
-  /** The digest of its definitions. */
+  /** The digest of the custom resource definitions (CRDs). */
   crd_digest: string;
-  /** The digest of all profiles. */
+  /** The hash of all profiles on the cluster. */
   spc_hash: string;
-  /** The digest of the infrastructure's profile. */
+  /** The hash of the infrastructure profile. */
   spc_infra_hash: string;
 }
 
-/** A cluster. Mirrors `v1SpectroCluster`. */
+/**
+ * A Kubernetes cluster that Palette manages.
+ *
+ * `spec` holds the desired state and `status` the observed state. This is a snapshot from the time of the request.
+ * To act on the cluster, use `ClusterHandle`.
+ *
+ * Mirrors `v1SpectroCluster`.
+ */
 export interface Cluster {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name, uid, labels; the gateway is the annotation `overlordUid`. */
+  /** The cluster's metadata, including its name, UID and labels. The `overlordUid` annotation identifies its gateway. */
   metadata: Metadata;
-  /** What it is to be. */
+  /** The desired state of the cluster. */
   spec: ClusterSpec;
-  /** How it is; for a moment after the creation there is none. */
+  /** The observed state of the cluster. Briefly absent right after creation. */
   status: ClusterStatus | null;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What is to be known of a cluster's profiles. Mirrors `v1ProfileStatus`. */
+/** The status of a cluster's profiles. Mirrors `v1ProfileStatus`. */
 export interface ClusterProfileStatusSummary {
-  /** Whether its values hold macros of the user. */
+  /** Whether the pack values contain user-defined macros. */
   has_user_macros: boolean;
 }
 
-/** What a cluster is to be. Mirrors `v1SpectroClusterSpec`. */
+/** The desired state of a cluster. Mirrors `v1SpectroClusterSpec`. */
 export interface ClusterSpec {
-  /** The cloud configuration. */
+  /** A reference to the cluster's cloud configuration. */
   cloud_config_ref: Reference | null;
-  /** The cloud, here `maas`. */
+  /** The cloud type, which is `maas` for MAAS clusters. */
   cloud_type: string;
-  /** Who manages it. */
+  /** How Palette manages the cluster. */
   cluster_type: ClusterType | null;
-  /** The attached profiles, as they were when they were attached. */
+  /** The attached cluster profiles, as copied at the time they were attached. */
   profiles: ClusterProfileTemplate[];
-  /** How it is managed: patches, time zone, location, resources. */
+  /** The management settings, such as OS patching, time zone, location and namespaces. */
   cluster_config: ClusterConfig;
-  /** The cluster template that it is made of. */
+  /** The cluster template that the cluster was created from. */
   template: TemplateReference | null;
 }
 
-/** How a cluster is. Mirrors `v1SpectroClusterStatus`. */
+/** The observed state of a cluster. Mirrors `v1SpectroClusterStatus`. */
 export interface ClusterStatus {
-  /** Where it is. */
+  /** The lifecycle state of the cluster. */
   state: ClusterState | null;
-  /** The steps of its provisioning. */
+  /** The conditions that track the cluster's provisioning. */
   conditions: Condition[];
-  /** The state of each pack. */
+  /** The installation status of each pack. */
   packs: PackStatus[];
-  /** Where its API server is. */
+  /** The endpoints of the cluster's Kubernetes API server. */
   api_endpoints: ApiEndpoint[];
-  /** Whether a repave waits for approval. */
+  /** The repave status, which shows whether a repave is waiting for approval. */
   repave: RepaveSummary | null;
-  /** Whether a change of profiles waits to be carried out. */
+  /** Shows whether a profile change is waiting to be applied. */
   spc_apply: ApplyStatus | null;
-  /** Addresses of its services. */
+  /** The load balancer services that the cluster exposes. */
   services: LoadBalancerService[];
-  /** Past upgrades. */
+  /** The upgrade history of the cluster. */
   upgrades: Upgrade[];
-  /** When its creation was aborted. */
+  /** When the cluster's creation was aborted, if it was. */
   abort_timestamp: string | null;
-  /** Services of its add-ons. */
+  /** The services that the cluster's add-ons expose. */
   add_on_services: AddOnService[];
-  /** How far its import is. */
+  /** The import status, for an imported cluster. */
   import_status: ClusterImport | null;
-  /** Whether it follows FIPS. */
+  /** The FIPS compliance of the cluster. */
   fips: ClusterFips | null;
-  /** Where it stands. */
+  /** The geographic location of the cluster. */
   location: ClusterLocation | null;
-  /** What is to be known of its profiles. */
+  /** The status of the cluster's profiles. */
   profile_status: ClusterProfileStatusSummary | null;
-  /** Virtual clusters on it, or the cluster that it runs on. */
+  /** The virtual clusters on this cluster or, for a virtual cluster, its host cluster. */
   virtual_clusters: VirtualClusters | null;
 }
 
-/** The address of a service. Mirrors `v1LoadBalancerService`. */
+/** A load balancer service on a cluster. Mirrors `v1LoadBalancerService`. */
 export interface LoadBalancerService {
-  /** The name. */
+  /** The name of the service. */
   name: string;
-  /** The host or address. */
+  /** The hostname or IP address of the service. */
   host: string;
-  /** The ports. */
+  /** The ports that the service exposes. */
   ports: ServicePort[];
 }
 
-/** The state of a manifest of a pack. Mirrors `v1ClusterPackManifestStatus`. */
+/** The status of one manifest in a pack. Mirrors `v1ClusterPackManifestStatus`. */
 export interface PackManifestStatus {
-  /** How it is. */
+  /** The condition that shows the state of the manifest. */
   condition: Condition | null;
-  /** The name. */
+  /** The name of the manifest. */
   name: string;
-  /** The uid. */
+  /** The UID of the manifest. */
   uid: string;
 }
 
-/** The state of a pack on a cluster. Mirrors `v1ClusterPackStatus`. */
+/** The installation status of a pack on a cluster. Mirrors `v1ClusterPackStatus`. */
 export interface PackStatus {
-  /** The pack. */
+  /** The name of the pack. */
   name: string;
-  /** Its version. */
+  /** The version of the pack. */
   version: string;
-  /** The profile that it belongs to. */
+  /** The UID of the profile that contains the pack. */
   profile_uid: string;
-  /** Its kind. */
+  /** The pack type, such as `spectro` or `helm`. */
   kind: string;
-  /** Whether it is ready. */
+  /** The condition that shows whether the pack is ready. */
   condition: Condition | null;
-  /** When its installation began. */
+  /** When installation of the pack started. */
   start_time: string | null;
-  /** When its installation ended. */
+  /** When installation of the pack finished. */
   end_time: string | null;
-  /** Addresses of its services. */
+  /** The load balancer services that the pack exposes. */
   services: LoadBalancerService[];
-  /** The state of its manifests. */
+  /** The status of the pack's manifests. */
   manifests: PackManifestStatus[];
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** Whether a repave waits. Mirrors `v1ClusterRepaveStatus`. */
+/** The repave status of a cluster. Mirrors `v1ClusterRepaveStatus`. */
 export interface RepaveSummary {
-  /** Where it is. */
+  /** The approval state of the repave. */
   state: RepaveState | null;
 }
 
-/** A port. Mirrors `v1ServicePort`. */
+/** A port that a service exposes. Mirrors `v1ServicePort`. */
 export interface ServicePort {
-  /** The number. */
+  /** The port number. */
   port: number;
-  /** The protocol. */
+  /** The protocol of the port, such as TCP. */
   protocol: string;
 }
 
-/** The cluster template that a cluster is made of. Mirrors `v1SpectroClusterTemplateRef`. */
+/** A reference to the cluster template that a cluster was created from. Mirrors `v1SpectroClusterTemplateRef`. */
 export interface TemplateReference {
-  /** The project's uid. */
+  /** The UID of the project. */
   project_uid: string;
-  /** The uid. */
+  /** The UID of the cluster template. */
   uid: string;
 }
 
-/** A past upgrade. Mirrors `v1Upgrades`. */
+/** An entry in a cluster's upgrade history. Mirrors `v1Upgrades`. */
 export interface Upgrade {
-  /** Why. */
+  /** The reasons for the upgrade. */
   reason: string[];
-  /** When. */
+  /** When the upgrade happened. */
   timestamp: string | null;
 }
 
-/** One cluster, by its uid. */
+/**
+ * Operates on one cluster, identified by UID or name.
+ *
+ * Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete
+ * it. Creating the handle does not send a request.
+ */
 export class ClusterHandle extends Calls {
   /** The uid. */
   declare readonly uid: string;
 
-  /**
-   * The cluster's backups, and when they are made by themselves; nothing if there never was one.
-   *
-   * @throws As any call.
-   */
+  /** Gets the cluster's backup schedule and backups. Returns `null` if the cluster has never had a backup. */
   async backups(call?: CallOptions): Promise<Backups | null> {
     return this._value('ClusterHandle.backups', {}, {}, call);
   }
 
-  /**
-   * Says when backups are made by themselves, and what they hold.
-   *
-   * @throws As any call.
-   */
+  /** Sets the schedule and content of the cluster's backups. */
   async setBackupPolicy(policy: BackupPolicy & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_backup_policy', {}, policy, call);
   }
 
   /**
-   * Makes no more backups by itself. Those that there are stay.
+   * Removes the cluster's backup schedule. Existing backups are kept.
    *
-   * Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup`.
+   * Calls `DELETE /v1/spectroclusters/{uid}/features/backup`.
    *
    * @throws `NOT_FOUND` if there is no such backup.
    */
@@ -302,9 +310,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Makes a backup now and returns the request's uid for `ClusterHandle.waitBackup`.
+   * Starts an on-demand backup. Returns the request UID to pass to `ClusterHandle.waitBackup`.
    *
-   * Mirrors `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
+   * Calls `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
    *
    * @throws `NOT_FOUND` if there is no such backup.
    */
@@ -313,18 +321,19 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until a backup that was asked for is made.
+   * Waits until a requested backup has finished.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitBackup(request_uid: string, wait?: WaitOptions): Promise<BackupRequest> {
     return this._wait('ClusterHandle.wait_backup', { request_uid }, {}, wait);
   }
 
   /**
-   * Deletes a backup.
+   * Deletes a backup of the cluster.
    *
-   * Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
+   * Calls `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup.
    */
@@ -332,20 +341,16 @@ export class ClusterHandle extends Calls {
     await this._value('ClusterHandle.delete_backup', { backup, request_uid }, {}, call);
   }
 
-  /**
-   * What was restored to this cluster; nothing if nothing ever was.
-   *
-   * @throws As any call.
-   */
+  /** Gets the restore history of the cluster. Returns `null` if nothing has been restored to it. */
   async restores(call?: CallOptions): Promise<Restores | null> {
     return this._value('ClusterHandle.restores', {}, {}, call);
   }
 
   /**
-   * Restores a backup of this cluster, here or elsewhere, and returns the request's uid for
-   * `ClusterHandle.waitRestore` of the cluster that it is restored to.
+   * Restores a backup of this cluster to the same or another cluster. Returns the request UID to pass to
+   * `ClusterHandle.waitRestore` on the destination cluster.
    *
-   * Mirrors `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
+   * Calls `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
    *
    * @throws `NOT_FOUND` if there is no such backup.
    */
@@ -354,40 +359,42 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until a backup is restored to this cluster.
+   * Waits until a restore to this cluster has finished.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitRestore(request_uid: string, wait?: WaitOptions): Promise<Restore> {
     return this._wait('ClusterHandle.wait_restore', { request_uid }, {}, wait);
   }
 
   /**
-   * The cluster.
+   * Gets the cluster.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}`.
+   * Calls `GET /v1/spectroclusters/{uid}`.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * @throws `NOT_FOUND` if the cluster does not exist.
    */
   async get(call?: CallOptions): Promise<Cluster> {
     return this._value('ClusterHandle.get', {}, {}, call);
   }
 
   /**
-   * Where the cluster is, alone: the cheapest request. Nothing for a moment after the creation.
+   * Gets only the lifecycle state of the cluster. This is the cheapest status request. Briefly returns `null` right
+   * after creation.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/status`.
+   * Calls `GET /v1/spectroclusters/{uid}/status`.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * @throws `NOT_FOUND` if the cluster does not exist.
    */
   async state(call?: CallOptions): Promise<ClusterState | null> {
     return this._value('ClusterHandle.state', {}, {}, call);
   }
 
   /**
-   * The cluster at a glance, without its health.
+   * Gets a summary of the cluster, without its health.
    *
-   * Mirrors `GET /v1/dashboard/spectroclusters/{uid}`.
+   * Calls `GET /v1/dashboard/spectroclusters/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -396,46 +403,48 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The cluster at a glance, with its health.
+   * Gets a summary of the cluster, including its health.
    *
-   * Mirrors `GET /v1/dashboard/spectroclusters/{uid}/overview`.
+   * Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * @throws `NOT_FOUND` if the cluster does not exist.
    */
   async overview(call?: CallOptions): Promise<ClusterOverview> {
     return this._value('ClusterHandle.overview', {}, {}, call);
   }
 
   /**
-   * Deletes the cluster and releases its machines; see `ClusterHandle.waitDeleted`. Its gateway must run.
+   * Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
+   * `ClusterHandle.waitDeleted` to wait for the result.
    *
-   * The same call aborts a cluster that is still being provisioned.
+   * If the cluster is still being provisioned, this aborts provisioning.
    *
-   * Mirrors `DELETE /v1/spectroclusters/{uid}`.
+   * Calls `DELETE /v1/spectroclusters/{uid}`.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * @throws `NOT_FOUND` if the cluster does not exist.
    */
   async delete(call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.delete', {}, {}, call);
   }
 
   /**
-   * Forgets a cluster whose deletion is stuck. Machines and addresses stay behind and have to be cleaned by hand.
+   * Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
+   * clean them up manually.
    *
-   * The server allows it after 15 minutes in `Deleting`.
+   * Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
    *
-   * Mirrors `DELETE /v1/spectroclusters/{uid}`.
+   * Calls `DELETE /v1/spectroclusters/{uid}`.
    *
-   * @throws `STATE_CONFLICT` or `BAD_REQUEST` if it is too early.
+   * @throws `STATE_CONFLICT` or `BAD_REQUEST` if the cluster has not been deleting for long enough.
    */
   async forceDelete(call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.force_delete', {}, {}, call);
   }
 
   /**
-   * The certificates of the control plane, by node.
+   * Lists the control plane certificates of each node.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/k8certificates`.
+   * Calls `GET /v1/spectroclusters/{uid}/k8certificates`.
    *
    * @throws `NOT_FOUND` if there is no such certificate.
    */
@@ -444,9 +453,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Renews the certificates of the control plane, node after node.
+   * Renews the control plane certificates, one node at a time.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
    *
    * @throws `NOT_FOUND` if there is no such certificate.
    */
@@ -455,31 +464,33 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until the cluster is running and healthy, which is not the same moment.
+   * Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
    *
-   * Conditions that are not yet true are reported as progress: Palette tries for ever, and a failed step may heal. A
-   * repave that waits for approval ends the wait, since nothing happens until `ClusterHandle.approveRepave`.
+   * Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
+   * The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
+   * `ClusterHandle.approveRepave`.
    *
-   * @throws `FAILED_STATE` with the server's reason (an error, a deletion, a repave that waits for approval),
-   * `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the cluster fails, is deleted or has a repave waiting
+   * for approval. `TIMEOUT` if the wait times out. `CANCELLED` if it is cancelled.
    */
   async waitRunningAndHealthy(wait?: WaitOptions): Promise<ClusterOverview> {
     return this._wait('ClusterHandle.wait_running_and_healthy', {}, {}, wait);
   }
 
   /**
-   * Waits until the cluster is gone: its state is `Deleted`, or the server no longer knows it.
+   * Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitDeleted(wait?: WaitOptions): Promise<void> {
     await this._wait('ClusterHandle.wait_deleted', {}, {}, wait);
   }
 
   /**
-   * What to apply to a cluster (`kubectl apply -f`) that is to be imported: YAML with secrets in it.
+   * Gets the manifest that imports the cluster. Apply it with `kubectl apply -f`. The YAML contains secrets.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/import/manifest`.
+   * Calls `GET /v1/spectroclusters/{uid}/import/manifest`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -488,9 +499,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Has Palette manage an imported cluster that it only watched.
+   * Upgrades a read-only imported cluster to full management by Palette.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -499,10 +510,10 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * What waits for a decision on this cluster, page by page. A gateway's notifications are those of the cluster that
-   * it runs on.
+   * Lists the cluster's notifications, one page at a time. For a gateway's notifications, use the cluster that the
+   * gateway runs on.
    *
-   * Mirrors `GET /v1/notifications/{objectKind}/{objectUid}`.
+   * Calls `GET /v1/notifications/{objectKind}/{objectUid}`.
    *
    * @throws `NOT_FOUND` if there is no such notification.
    */
@@ -511,10 +522,10 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Changes name, labels and annotations. To change one of them see `ClusterHandle.setTags` and
-   * `ClusterHandle.setDescription`.
+   * Updates the cluster's name, labels and annotations. To change only tags or the description, use
+   * `ClusterHandle.setTags` or `ClusterHandle.setDescription`.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/metadata`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -522,28 +533,20 @@ export class ClusterHandle extends Calls {
     await this._value('ClusterHandle.update_metadata', {}, options, call);
   }
 
-  /**
-   * Makes these the cluster's tags: `key:value`, or `key` alone.
-   *
-   * @throws As any call.
-   */
+  /** Replaces the cluster's tags. Write each tag as `key:value` or `key`. */
   async setTags(tags: Many<string>, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_tags', { tags }, {}, call);
   }
 
-  /**
-   * Sets the cluster's description.
-   *
-   * @throws As any call.
-   */
+  /** Sets the cluster's description. */
   async setDescription(text: string, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_description', { text }, {}, call);
   }
 
   /**
-   * Sets the free text about the cluster.
+   * Sets the free-form text (meta attribute) that is stored with the cluster.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -552,9 +555,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Says where the cluster stands.
+   * Sets the geographic location of the cluster.
    *
-   * Mirrors `PUT /v1/spectroclusters/{uid}/location`.
+   * Calls `PUT /v1/spectroclusters/{uid}/location`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -563,9 +566,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Sets the time zone of all schedules, e.g. `Europe/Berlin`.
+   * Sets the time zone for all of the cluster's schedules, such as `Europe/Berlin`.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -574,9 +577,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Says when the nodes' operating system is patched: by a schedule, at the first boot, or once.
+   * Sets when the nodes get OS patches: on a schedule, at first boot, or once.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -585,9 +588,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Says whether virtual clusters may run on it, and how they are reached.
+   * Sets whether the cluster hosts virtual clusters and how they are exposed.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -596,9 +599,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Has Palette leave the cluster alone, or take care of it again. For virtual clusters.
+   * Sets whether a virtual cluster is paused.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -607,9 +610,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Sets how long a control-plane node may be unready before it is replaced, e.g. `10m`.
+   * Sets how long a control plane node can be `NotReady` before it is replaced, such as `10m`.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -618,9 +621,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Says whether Palette's own components on the cluster are updated by themselves.
+   * Sets whether Palette's components on the cluster are upgraded automatically.
    *
-   * Mirrors `POST /v1/spectroclusters/{uid}/upgrade/settings`.
+   * Calls `POST /v1/spectroclusters/{uid}/upgrade/settings`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -629,10 +632,10 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The cluster's events, page by page; the server keeps the last 1000.
+   * Lists the cluster's events, one page at a time. Palette keeps the most recent 1000 events. For a gateway's
+   * events, use the cluster that the gateway runs on.
    *
-   * Mirrors `GET /v1/events/components/spectrocluster/{uid}`. A gateway's events are those of the cluster that it
-   * runs on.
+   * Calls `GET /v1/events/components/spectrocluster/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such event.
    */
@@ -641,16 +644,19 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The cluster's events, the oldest first, and then each as it happens, without end. Each comes once.
+   * Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
+   * exactly once.
    *
-   * @throws As any call, in place of an element; then the stream has ended.
+   * @throws If a request fails, the stream yields the error and ends.
    */
   followEvents(call?: CallOptions): Pages<Event> {
     return this._pages('ClusterHandle.follow_events', {}, () => ({}), call);
   }
 
   /**
-   * The administrator's kubeconfig. Mirrors `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
+   * Downloads the cluster's admin kubeconfig.
+   *
+   * Calls `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
    *
    * @throws `NOT_FOUND` until the overview's `has_kube_config` is true.
    */
@@ -659,8 +665,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The users' kubeconfig, which may ask them to log in. Mirrors `GET
-   * /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
+   * Downloads the cluster's client kubeconfig, which may require users to log in.
+   *
+   * Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
    *
    * @throws `NOT_FOUND` until the overview's `has_kube_config_client` is true.
    */
@@ -669,8 +676,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The kubeconfig that the packs of the cluster ask for: with a log-in if they set one up. Mirrors `GET
-   * /v1/spectroclusters/{uid}/assets/kubeconfig`.
+   * Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
+   *
+   * Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
    *
    * @throws `NOT_FOUND` until the overview's `has_kube_config` is true.
    */
@@ -679,8 +687,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The administrator's kubeconfig with a token in place of a certificate. Mirrors `GET
-   * /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
+   * Downloads an admin kubeconfig that uses a token instead of a client certificate.
+   *
+   * Calls `GET /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
    *
    * @throws `NOT_FOUND` until the overview's `has_kube_config` is true.
    */
@@ -689,18 +698,18 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Collects logs, waits for them and returns them as an archive.
+   * Collects the cluster's logs and returns them as an archive. Waits until the collection has finished.
    *
-   * @throws `FAILED_STATE`, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE` if the collection fails. `TIMEOUT` if the wait times out. `CANCELLED` if it is cancelled.
    */
   async logs(options?: LogOptions, wait?: WaitOptions): Promise<string> {
     return this._wait('ClusterHandle.logs', {}, options, wait);
   }
 
   /**
-   * Has logs collected and returns the request's uid.
+   * Starts collecting logs and returns the request UID.
    *
-   * Mirrors `POST /v1/spectroclusters/{uid}/features/logFetcher`.
+   * Calls `POST /v1/spectroclusters/{uid}/features/logFetcher`.
    *
    * @throws `NOT_FOUND` if there is no such log.
    */
@@ -709,9 +718,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Logs that were asked for: where their collection is.
+   * Gets the status of a log collection request.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/features/logFetcher`.
+   * Calls `GET /v1/spectroclusters/{uid}/features/logFetcher`.
    *
    * @throws `NOT_FOUND` if there is no such log.
    */
@@ -720,9 +729,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The namespaces that are there.
+   * Lists the namespaces on the cluster.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/namespaces`.
+   * Calls `GET /v1/spectroclusters/{uid}/namespaces`.
    *
    * @throws `NOT_FOUND` if there is no such namespace.
    */
@@ -731,9 +740,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * What the namespaces may use.
+   * Lists the resource quotas of the cluster's namespaces.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/config/namespaces`.
+   * Calls `GET /v1/spectroclusters/{uid}/config/namespaces`.
    *
    * @throws `NOT_FOUND` if there is no such namespace.
    */
@@ -742,9 +751,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Makes these the only limits of namespaces. Those that are not there are created.
+   * Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
    *
-   * Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces`.
+   * Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
    *
    * @throws `NOT_FOUND` if there is no such namespace.
    */
@@ -753,9 +762,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Changes what one namespace may use.
+   * Updates the resource quota of one namespace.
    *
-   * Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
+   * Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
    *
    * @throws `NOT_FOUND` if there is no such namespace.
    */
@@ -768,58 +777,60 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+   * Lists the cluster's node pools, including the control plane pool. The list is empty while Palette is still
+   * preparing the cluster.
    *
-   * @throws As `ClusterHandle.get`.
+   * @throws The same errors as `ClusterHandle.get`.
    */
   async nodePools(call?: CallOptions): Promise<NodePool[]> {
     return this._value('ClusterHandle.node_pools', {}, {}, call);
   }
 
   /**
-   * The machines of all its node pools. Nothing while the cluster is being prepared.
+   * Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
+   * cluster.
    *
-   * @throws As `ClusterHandle.get`.
+   * @throws The same errors as `ClusterHandle.get`.
    */
   async nodes(call?: CallOptions): Promise<List<Machine>> {
     return this._list('ClusterHandle.nodes', {}, {}, call);
   }
 
   /**
-   * Changes what people read of the cluster, and leaves the rest as it is. What it consists of is changed by the
-   * driver's `apply`.
+   * Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
+   * `apply`.
    *
-   * @throws `INVALID_INPUT` for labels beside tags, which are the same, and as any call.
+   * @throws `INVALID_INPUT` if both `labels` and `tags` are set.
    */
   async update(options?: ClusterUpdate & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.update', {}, options, call);
   }
 
   /**
-   * Waits until the cluster can be used: `ClusterHandle.waitRunningAndHealthy` under the name that machines have for
-   * it.
+   * Waits until the cluster is running and healthy. An alias for `ClusterHandle.waitRunningAndHealthy`.
    *
-   * @throws As `ClusterHandle.waitRunningAndHealthy`.
+   * @throws The same errors as `ClusterHandle.waitRunningAndHealthy`.
    */
   async waitReady(wait?: WaitOptions): Promise<ClusterOverview> {
     return this._wait('ClusterHandle.wait_ready', {}, {}, wait);
   }
 
   /**
-   * The attached profiles with the packs' values.
+   * Lists the profiles attached to the cluster, with their pack values.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/profiles`.
+   * Calls `GET /v1/spectroclusters/{uid}/profiles`.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * @throws `NOT_FOUND` if the cluster does not exist.
    */
   async profiles(call?: CallOptions): Promise<AttachedProfile[]> {
     return this._value('ClusterHandle.profiles', {}, {}, call);
   }
 
   /**
-   * Adds these profiles, or changes their values or versions; other profiles stay.
+   * Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
+   * versions. Profiles that you omit are kept.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/profiles`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
    *
    * @throws `STATE_CONFLICT` while the cluster is being provisioned.
    */
@@ -828,9 +839,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Makes these the cluster's only profiles: those that are not listed are detached.
+   * Replaces all profiles on the cluster. Profiles that are not listed are detached.
    *
-   * Mirrors `PUT /v1/spectroclusters/{uid}/profiles`.
+   * Calls `PUT /v1/spectroclusters/{uid}/profiles`.
    *
    * @throws `STATE_CONFLICT` while the cluster is being provisioned.
    */
@@ -839,9 +850,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Detaches these profiles. One that makes the infrastructure stays.
+   * Detaches profiles from the cluster. The infrastructure profile cannot be detached.
    *
-   * Mirrors `DELETE /v1/spectroclusters/{uid}/profiles`.
+   * Calls `DELETE /v1/spectroclusters/{uid}/profiles`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -850,9 +861,10 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The attached profiles as an update would leave them; nothing if there is no update.
+   * Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
+   * list is empty if there are no updates.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/profileUpdates`.
+   * Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -861,9 +873,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Approves an update of packs, which `ClusterHandle.profileUpdates` shows.
+   * Approves pack updates that `ClusterHandle.profileUpdates` lists.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/packRefs`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -872,18 +884,17 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Approves all that `ClusterHandle.profileUpdates` shows, and returns the number of profiles that change.
-   *
-   * @throws As any call.
+   * Approves all pending profile updates. Returns the number of profiles that change. See
+   * `ClusterHandle.profileUpdates`.
    */
   async applyProfileUpdates(call?: CallOptions): Promise<number> {
     return this._value('ClusterHandle.apply_profile_updates', {}, {}, call);
   }
 
   /**
-   * Whether a change of profiles waits to be carried out.
+   * Checks whether a profile change is waiting to be applied.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/status/spcApply`.
+   * Calls `GET /v1/spectroclusters/{uid}/status/spcApply`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -892,9 +903,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Carries out the changes of profiles that were made to be carried out later.
+   * Applies the profile changes that were deferred.
    *
-   * Mirrors `POST /v1/spectroclusters/{uid}/status/spcApply`.
+   * Calls `POST /v1/spectroclusters/{uid}/status/spcApply`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -903,9 +914,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The cluster's role bindings.
+   * Lists the cluster's role bindings.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs`.
+   * Calls `GET /v1/spectroclusters/{uid}/config/rbacs`.
    *
    * @throws `NOT_FOUND` if there is no such rbac.
    */
@@ -914,9 +925,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Makes these the cluster's only role bindings.
+   * Replaces all role bindings that Palette manages on the cluster.
    *
-   * Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs`.
+   * Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
    *
    * @throws `NOT_FOUND` if there is no such rbac.
    */
@@ -925,9 +936,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * One of the cluster's role bindings.
+   * Gets one set of role bindings on the cluster.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+   * Calls `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
    *
    * @throws `NOT_FOUND` if there is no such rbac.
    */
@@ -936,9 +947,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Changes one of the cluster's role bindings.
+   * Updates one set of role bindings on the cluster.
    *
-   * Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+   * Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
    *
    * @throws `NOT_FOUND` if there is no such rbac.
    */
@@ -947,54 +958,52 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The repave that is under way or waits for approval. Mirrors `GET /v1/spectroclusters/{uid}/repave/status`.
+   * Gets the repave that is in progress or waiting for approval.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * Calls `GET /v1/spectroclusters/{uid}/repave/status`.
+   *
+   * @throws `NOT_FOUND` if the cluster or the repave does not exist.
    */
   async repave(call?: CallOptions): Promise<Repave> {
     return this._value('ClusterHandle.repave', {}, {}, call);
   }
 
   /**
-   * Approves the repave that waits. Mirrors `PATCH /v1/spectroclusters/{uid}/repave/approve`.
+   * Approves the pending repave.
    *
-   * @throws `STATE_CONFLICT` or `BAD_REQUEST` if none waits, and as any call.
+   * Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
+   *
+   * @throws `STATE_CONFLICT` or `BAD_REQUEST` if no repave is waiting for approval.
    */
   async approveRepave(call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.approve_repave', {}, {}, call);
   }
 
   /**
-   * Whether these profiles would replace nodes. Mirrors `POST /v1/spectroclusters/{uid}/validate/repave`.
+   * Checks whether applying these profiles would repave the cluster's nodes.
    *
-   * @throws As any call.
+   * Calls `POST /v1/spectroclusters/{uid}/validate/repave`.
+   *
+   * @throws `NOT_FOUND` if there is no such repave.
    */
   async validateRepave(check?: RepaveCheck & CallOptions, call?: CallOptions): Promise<RepaveValidation> {
     return this._value('ClusterHandle.validate_repave', {}, check, call);
   }
 
-  /**
-   * Which scans run by themselves; nothing if none does.
-   *
-   * @throws As any call.
-   */
+  /** Gets the cluster's scheduled compliance scans. Returns `null` if no scan is scheduled. */
   async scanSchedule(call?: CallOptions): Promise<ScanSchedule | null> {
     return this._value('ClusterHandle.scan_schedule', {}, {}, call);
   }
 
-  /**
-   * Says which scans run by themselves, and when.
-   *
-   * @throws As any call.
-   */
+  /** Sets the schedules of the cluster's compliance scans. */
   async setScanPolicy(policy?: ScanPolicy & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_scan_policy', {}, policy, call);
   }
 
   /**
-   * Runs scans now and returns the request's uid for `ClusterHandle.waitScan`.
+   * Starts on-demand compliance scans. Returns the request UID to pass to `ClusterHandle.waitScan`.
    *
-   * Mirrors `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
+   * Calls `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1003,9 +1012,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The reports of all scans, without their findings.
+   * Lists the cluster's scan reports, without their findings.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
+   * Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1014,18 +1023,19 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until the scans of a request are done, and returns their reports.
+   * Waits until the requested scans have finished and returns their reports.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitScan(request_uid: string, wait?: WaitOptions): Promise<ScanReports> {
     return this._wait('ClusterHandle.wait_scan', { request_uid }, {}, wait);
   }
 
   /**
-   * A report on configuration security with its findings.
+   * Gets a kube-bench (CIS configuration security) report, including its findings.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
+   * Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1034,9 +1044,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * A report on penetration tests with its findings.
+   * Gets a kube-hunter (penetration test) report, including its findings.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
+   * Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1045,9 +1055,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * A report on conformance with its findings.
+   * Gets a Sonobuoy (conformance) report, including its findings.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
+   * Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1056,9 +1066,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * A report on software with its vulnerabilities.
+   * Gets a Syft (SBOM) report, including its vulnerabilities.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
+   * Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1067,9 +1077,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The software bill of materials of one image.
+   * Downloads the software bill of materials (SBOM) of one container image.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
+   * Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1078,9 +1088,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Deletes a report.
+   * Deletes a scan report.
    *
-   * Mirrors `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
+   * Calls `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
@@ -1089,9 +1099,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * The variables of the cluster's profiles with their values.
+   * Lists the variables of the cluster's profiles and their values.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}/variables`.
+   * Calls `GET /v1/spectroclusters/{uid}/variables`.
    *
    * @throws `NOT_FOUND` if there is no such variable.
    */
@@ -1100,9 +1110,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Changes values; variables that are not named keep theirs. It may replace nodes.
+   * Updates variable values on the cluster. Variables that you omit keep their values. This may repave nodes.
    *
-   * Mirrors `PATCH /v1/spectroclusters/{uid}/variables`.
+   * Calls `PATCH /v1/spectroclusters/{uid}/variables`.
    *
    * @throws `NOT_FOUND` if there is no such variable.
    */
@@ -1111,23 +1121,27 @@ export class ClusterHandle extends Calls {
   }
 }
 
-/** Clusters. */
+/**
+ * Lists, validates, creates and imports clusters.
+ *
+ * To act on one existing cluster, use `ClusterHandle`.
+ */
 export class Clusters extends Calls {
   /**
-   * The clusters, page by page.
+   * Lists the clusters that match the filter, one page at a time.
    *
-   * Mirrors `POST /v1/dashboard/spectroclusters/search`.
+   * Calls `POST /v1/dashboard/spectroclusters/search`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: ClusterFilter & CallOptions, call?: CallOptions): Pages<ClusterSummary> {
     return this._pages('Clusters.list', {}, () => definite(filter), call);
   }
 
   /**
-   * One cluster, by its uid or its name.
+   * Gets a cluster by UID or name.
    *
-   * Mirrors `GET /v1/spectroclusters/{uid}`.
+   * Calls `GET /v1/spectroclusters/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
@@ -1136,113 +1150,114 @@ export class Clusters extends Calls {
   }
 
   /**
-   * The cluster with exactly this name that is not deleted. A virtual cluster inside another is never meant.
+   * Finds a cluster by exact name. Deleted clusters and virtual clusters are ignored.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see, `INVALID_INPUT` if there are several, as in
-   * different projects.
+   * @throws `NOT_FOUND` if your API key cannot see a cluster with this name. `INVALID_INPUT` if several clusters
+   * have the name, for example in different projects.
    */
   async find(name: string, call?: CallOptions): Promise<ClusterSummary> {
     return this._value('Clusters.find', { name }, {}, call);
   }
 
   /**
-   * Asks whether a new cluster may have this name.
+   * Checks whether a name is available for a new cluster.
    *
-   * Mirrors `GET /v1/spectroclusters/validate/name`.
+   * Calls `GET /v1/spectroclusters/validate/name`.
    *
-   * @throws `ALREADY_EXISTS` or `BAD_REQUEST` with the server's reason if not.
+   * @throws `ALREADY_EXISTS` or `BAD_REQUEST`, with the reason from Palette, if the name cannot be used.
    */
   async validateName(name: string, call?: CallOptions): Promise<void> {
     await this._value('Clusters.validate_name', { name }, {}, call);
   }
 
   /**
-   * Has the server check a cluster without creating it, and answers what is wrong with it: nothing if it would be
-   * created.
+   * Validates a cluster without creating it. Returns the problems that Palette found, or an empty list if the
+   * cluster can be created.
    *
-   * Mirrors `POST /v1/spectroclusters/maas/validate`.
+   * Calls `POST /v1/spectroclusters/maas/validate`.
    *
-   * @throws As any call, and for what makes the request one that Palette cannot check, such as an account that is
-   * not there.
+   * @throws Fails if Palette cannot validate the request at all, for example because the cloud account does not
+   * exist.
    */
   async validate(options: ClusterOptions & CallOptions, call?: CallOptions): Promise<ClusterProblem[]> {
     return this._value('Clusters.validate', {}, options, call);
   }
 
   /**
-   * Creates a cluster and returns its uid; see `ClusterHandle.waitRunningAndHealthy`.
+   * Creates a cluster and returns its UID. Use `ClusterHandle.waitRunningAndHealthy` to wait for provisioning.
    *
-   * Mirrors `POST /v1/spectroclusters/maas`.
+   * Calls `POST /v1/spectroclusters/maas`.
    *
-   * @throws `ALREADY_EXISTS`, `BAD_REQUEST` and as any call.
+   * @throws `ALREADY_EXISTS` if the name is in use. `BAD_REQUEST` if Palette rejects the options.
    */
   async create(options: ClusterOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Clusters.create', {}, options, call);
   }
 
   /**
-   * What a cluster would cost per hour, for machines and disks of clouds that have a price.
+   * Estimates the hourly cost of a cluster. Covers the machines and disks of clouds that have pricing data.
    *
-   * Mirrors `POST /v1/spectroclusters/maas/rate`.
+   * Calls `POST /v1/spectroclusters/maas/rate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async rate(options: ClusterRateOptions & CallOptions, call?: CallOptions): Promise<ClusterRate> {
     return this._value('Clusters.rate', {}, options, call);
   }
 
   /**
-   * Profiles with values of one's own as an archive (`tar.gz`), from which a cluster can be made without Palette.
+   * Downloads a cluster definition as a `tar.gz` archive. You can use the archive to create a cluster without
+   * Palette.
    *
-   * Mirrors `POST /v1/spectroclusters/spc/download`.
+   * Calls `POST /v1/spectroclusters/spc/download`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async downloadDefinition(options: ClusterDefinitionOptions & CallOptions, call?: CallOptions): Promise<Uint8Array> {
     return this._bytes('Clusters.download_definition', {}, options, call);
   }
 
   /**
-   * Announces a cluster on MAAS that exists already, and returns its uid. It is imported once the manifest of
-   * `ClusterHandle.importManifest` is applied to it.
+   * Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
+   * from `ClusterHandle.importManifest` to the cluster.
    *
-   * Mirrors `POST /v1/spectroclusters/maas/import`.
+   * Calls `POST /v1/spectroclusters/maas/import`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async importExisting(options: ImportOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Clusters.import_existing', {}, options, call);
   }
 
   /**
-   * Announces a cluster on any cloud that exists already, and returns its uid; otherwise like
+   * Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
    * `Clusters.importExisting`.
    *
-   * Mirrors `POST /v1/spectroclusters/generic/import`.
+   * Calls `POST /v1/spectroclusters/generic/import`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async importGeneric(options: ImportOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Clusters.import_generic', {}, options, call);
   }
 
   /**
-   * Whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+   * Gets the default setting for automatic upgrades of Palette's components. Individual clusters can override it.
    *
-   * Mirrors `GET /v1/spectroclusters/upgrade/settings`.
+   * Calls `GET /v1/spectroclusters/upgrade/settings`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async defaultComponentUpgrades(call?: CallOptions): Promise<ComponentUpgrades | null> {
     return this._value('Clusters.default_component_upgrades', {}, {}, call);
   }
 
   /**
-   * Says whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+   * Sets the default for automatic upgrades of Palette's components. Individual clusters can override it.
    *
-   * Mirrors `POST /v1/spectroclusters/upgrade/settings`.
+   * Calls `POST /v1/spectroclusters/upgrade/settings`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async setDefaultComponentUpgrades(upgrades: ComponentUpgrades, call?: CallOptions): Promise<void> {
     await this._value('Clusters.set_default_component_upgrades', { upgrades }, {}, call);

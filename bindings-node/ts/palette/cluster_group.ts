@@ -10,257 +10,254 @@ import type { Metadata, MetadataOptions, Reference } from './metadata.js';
 import type { WorkspaceCluster } from './workspace.js';
 
 /**
- * What a cluster group is made of. Mirrors `v1ClusterGroupSpec.type`.
+ * The type of a cluster group. Mirrors `v1ClusterGroupSpec.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ClusterGroupType = {
-  /** Clusters that host virtual ones. */
+  /** A group of clusters that host virtual clusters. */
   HostCluster: 'hostCluster',
 } as const;
 export type ClusterGroupType = (typeof ClusterGroupType)[keyof typeof ClusterGroupType];
 
 /**
- * What virtual clusters run. Mirrors `v1ClusterKubernetesDistroType`.
+ * The Kubernetes distribution that virtual clusters run. Mirrors `v1ClusterKubernetesDistroType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const KubernetesDistribution = {
-  /** K3s. */
+  /** The K3s distribution. */
   K3s: 'k3s',
-  /** Kubernetes as the CNCF publishes it. */
+  /** Upstream CNCF Kubernetes. */
   Cncf: 'cncf_k8s',
-  /** vCluster's own. */
+  /** The generic vCluster distribution. */
   VCluster: 'vcluster-generic',
 } as const;
 export type KubernetesDistribution = (typeof KubernetesDistribution)[keyof typeof KubernetesDistribution];
 
-/** A cluster group. Mirrors `v1ClusterGroup`. */
+/** A cluster group: a set of host clusters on which users create virtual clusters. Mirrors `v1ClusterGroup`. */
 export interface ClusterGroup {
-  /** Name and uid. */
+  /** The cluster group's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster group. */
   spec: ClusterGroupSpec;
-  /** How it is. */
+  /** The current status of the cluster group. */
   status: ClusterGroupStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What the virtual clusters of a group are like. Mirrors `v1ClusterGroupClustersConfig`. */
+/** The settings for the virtual clusters in a cluster group. Mirrors `v1ClusterGroupClustersConfig`. */
 export interface ClusterGroupConfig {
-  /** How they are reached. */
+  /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type: HostEndpointType | null;
-  /** How they are reached on each host cluster. */
+  /** The endpoint settings for each host cluster. */
   hosts: ClusterGroupHost[];
-  /** What they run. */
+  /** The Kubernetes distribution that virtual clusters run. */
   distribution: KubernetesDistribution | null;
-  /** What each may use. */
+  /** The resource limits for each virtual cluster. */
   limits: ClusterGroupLimits | null;
-  /** The values of vCluster's Helm chart, in YAML. */
+  /** The values for the vCluster Helm chart, as YAML. */
   values: string;
 }
 
-/** How virtual clusters are reached on a host cluster. Mirrors `v1ClusterGroupHostClusterConfig`. */
+/** The endpoint settings for the virtual clusters on one host cluster. Mirrors `v1ClusterGroupHostClusterConfig`. */
 export interface ClusterGroupHost {
-  /** The host cluster's uid. */
+  /** The UID of the host cluster. */
   cluster_uid: string;
-  /** Where they are reached. */
+  /** The ingress or load balancer that exposes the virtual clusters. */
   endpoint: HostClusterEndpointConfig | null;
 }
 
-/** A host cluster of a group. Mirrors `v1ClusterGroupHostClusterConfig`. */
+/** A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`. */
 export interface ClusterGroupHostOptions {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   uid: string | Pick<Cluster, 'metadata'>;
-  /** The ingress's host, e.g. `*.dev.example.com`. */
+  /** The ingress hostname, such as `*.dev.example.com`. */
   ingress_host?: string | undefined;
-  /** The ingress's port. */
+  /** The ingress port. */
   ingress_port?: number | undefined;
-  /** The load balancer's external addresses. */
+  /** The external IP addresses of the load balancer. */
   external_ips?: Many<string> | undefined;
-  /** The load balancer's traffic policy. */
+  /** The external traffic policy of the load balancer. */
   external_traffic_policy?: string | undefined;
-  /** The networks (CIDR) that may reach the load balancer. */
+  /** The source CIDRs that are allowed to reach the load balancer. */
   source_ranges?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a virtual cluster may use. Mirrors `v1ClusterGroupLimitConfig`. */
+/** The resource limits for a virtual cluster. Mirrors `v1ClusterGroupLimitConfig`. */
 export interface ClusterGroupLimits {
-  /** CPU, in thousandths of a core. */
+  /** The CPU limit, in millicores. */
   cpu_milli_core: number;
-  /** Memory, in MiB. */
+  /** The memory limit, in MiB. */
   memory_mib: number;
-  /** By how much the host clusters are oversubscribed, in percent. */
+  /** The oversubscription of the host clusters, in percent. */
   over_subscription: number;
-  /** Storage, in GiB. */
+  /** The storage limit, in GiB. */
   storage_gib: number;
 }
 
-/** The name of a cluster group. Mirrors `v1ObjectScopeEntity`. */
+/** The name, UID and scope of a cluster group. Mirrors `v1ObjectScopeEntity`. */
 export interface ClusterGroupName {
-  /** The name. */
+  /** The name of the cluster group. */
   name: string;
-  /** Whom it belongs to: `project`, `tenant` or `system`. */
+  /** The scope that owns the cluster group: `project`, `tenant` or `system`. */
   scope: string;
-  /** The uid. */
+  /** The UID of the cluster group. */
   uid: string;
 }
 
-/** A new cluster group. Mirrors `v1ClusterGroupEntity`. */
+/** Settings for a new cluster group. Mirrors `v1ClusterGroupEntity`. */
 export interface ClusterGroupOptions {
-  /** Annotations, among them `description`. */
+  /** The annotations of the cluster group. The `description` annotation holds its description. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the cluster group. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the cluster group. */
   name: string;
-  /** The add-on profiles that virtual clusters get. */
+  /** The add-on profiles to apply to virtual clusters in the group. */
   profiles?: Many<ProfileOptions> | undefined;
-  /** The host clusters. */
+  /** The host clusters in the group. */
   hosts?: Many<ClusterGroupHostOptions> | undefined;
-  /** How virtual clusters are reached. */
+  /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type?: HostEndpointType | undefined;
-  /** What virtual clusters run. By default K3s. */
+  /** The Kubernetes distribution that virtual clusters run. Default: K3s. */
   distribution?: KubernetesDistribution | undefined;
-  /** The CPU that each virtual cluster may use, in thousandths of a core. */
+  /** The CPU limit for each virtual cluster, in millicores. */
   cpu_milli_core?: number | undefined;
-  /** The memory that each virtual cluster may use, in MiB. */
+  /** The memory limit for each virtual cluster, in MiB. */
   memory_mib?: number | undefined;
-  /** The storage that each virtual cluster may use, in GiB. */
+  /** The storage limit for each virtual cluster, in GiB. */
   storage_gib?: number | undefined;
-  /** By how much the host clusters may be oversubscribed, in percent. */
+  /** The allowed oversubscription of the host clusters, in percent. */
   over_subscription?: number | undefined;
-  /** The values of vCluster's Helm chart, in YAML. */
+  /** The values for the vCluster Helm chart, as YAML. */
   values?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The profiles that virtual clusters of a group get. Mirrors `v1SpectroClusterProfiles`. */
+/** The profiles to apply to the virtual clusters in a cluster group. Mirrors `v1SpectroClusterProfiles`. */
 export interface ClusterGroupProfilesOptions {
-  /** The profiles; none removes all. */
+  /** The complete list of profiles. An empty list removes all profiles. */
   profiles?: Many<ProfileOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a cluster group consists of. Mirrors `v1ClusterGroupSpec`. */
+/** The specification of a cluster group. Mirrors `v1ClusterGroupSpec`. */
 export interface ClusterGroupSpec {
-  /** The profiles that virtual clusters get. */
+  /** The profiles that are applied to virtual clusters in the group. */
   profiles: ClusterProfileTemplate[];
-  /** The host clusters. */
+  /** The host clusters in the group. */
   clusters: WorkspaceCluster[];
-  /** What virtual clusters are like. */
+  /** The settings for virtual clusters in the group. */
   config: ClusterGroupConfig | null;
-  /** What it is made of. */
+  /** The type of the cluster group. */
   kind: ClusterGroupType | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: ClusterGroupType | null;
 }
 
-/** Whether a cluster group can be used. Mirrors `v1ClusterGroupStatus`. */
+/** The status of a cluster group. Mirrors `v1ClusterGroupStatus`. */
 export interface ClusterGroupStatus {
-  /** Whether it can. */
+  /** Whether the cluster group is active and can be used. */
   is_active: boolean;
 }
 
-/** A cluster group in a list. Mirrors `v1ClusterGroupSummary`. */
+/** A summary of a cluster group, as returned by list calls. Mirrors `v1ClusterGroupSummary`. */
 export interface ClusterGroupSummary {
-  /** Name and uid. */
+  /** The cluster group's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster group. */
   spec: ClusterGroupSummarySpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a listed cluster group consists of. Mirrors `v1ClusterGroupSummarySpec`. */
+/** The specification in a cluster group summary. Mirrors `v1ClusterGroupSummarySpec`. */
 export interface ClusterGroupSummarySpec {
-  /** The profiles that virtual clusters get. */
+  /** The profiles that are applied to virtual clusters in the group. */
   profiles: ProfileSummary[];
-  /** How virtual clusters are reached. */
+  /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type: HostEndpointType | null;
-  /** The host clusters. */
+  /** The host clusters in the group. */
   host_clusters: Reference[];
-  /** How many host clusters there are. */
+  /** The number of host clusters in the group. */
   host_clusters_count: number;
-  /** What virtual clusters run. */
+  /** The Kubernetes distribution that virtual clusters run. */
   distribution: KubernetesDistribution | null;
-  /** Whom it belongs to: `project`, `tenant` or `system`. */
+  /** The scope that owns the cluster group: `project`, `tenant` or `system`. */
   scope: string;
-  /** How many virtual clusters there are. */
+  /** The number of virtual clusters in the group. */
   virtual_clusters_count: number;
 }
 
-/**
- * The host clusters of a group, and what virtual clusters on them are like. Mirrors
- * `v1ClusterGroupHostClusterEntity`.
- */
+/** The host clusters and virtual cluster settings of a cluster group. Mirrors `v1ClusterGroupHostClusterEntity`. */
 export interface UpdateClusterGroup {
-  /** The host clusters. */
+  /** The host clusters in the group. */
   hosts?: Many<ClusterGroupHostOptions> | undefined;
-  /** How virtual clusters are reached. */
+  /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type?: HostEndpointType | undefined;
-  /** What virtual clusters run. By default K3s. */
+  /** The Kubernetes distribution that virtual clusters run. Default: K3s. */
   distribution?: KubernetesDistribution | undefined;
-  /** The CPU that each virtual cluster may use, in thousandths of a core. */
+  /** The CPU limit for each virtual cluster, in millicores. */
   cpu_milli_core?: number | undefined;
-  /** The memory that each virtual cluster may use, in MiB. */
+  /** The memory limit for each virtual cluster, in MiB. */
   memory_mib?: number | undefined;
-  /** The storage that each virtual cluster may use, in GiB. */
+  /** The storage limit for each virtual cluster, in GiB. */
   storage_gib?: number | undefined;
-  /** By how much the host clusters may be oversubscribed, in percent. */
+  /** The allowed oversubscription of the host clusters, in percent. */
   over_subscription?: number | undefined;
-  /** The values of vCluster's Helm chart, in YAML. */
+  /** The values for the vCluster Helm chart, as YAML. */
   values?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Cluster groups. */
+/** Manages cluster groups. */
 export class ClusterGroups extends Calls {
   /**
-   * All of them.
+   * Lists all cluster groups.
    *
-   * Mirrors `GET /v1/clustergroups/hostCluster`.
+   * Calls `GET /v1/clustergroups/hostCluster`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<ClusterGroupSummary[]> {
     return this._value('ClusterGroups.list', {}, {}, call);
   }
 
   /**
-   * The names of all cluster groups, which is all that a look-up needs.
+   * Lists only the names and UIDs of all cluster groups.
    *
-   * Mirrors `GET /v1/clustergroups/hostCluster/metadata`.
+   * Calls `GET /v1/clustergroups/hostCluster/metadata`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async names(call?: CallOptions): Promise<List<ClusterGroupName>> {
     return this._list('ClusterGroups.names', {}, {}, call);
   }
 
   /**
-   * The one with exactly this name.
+   * Finds a cluster group by exact name.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see.
+   * @throws `NOT_FOUND` if your API key cannot see a cluster group with this name.
    */
   async find(name: string, call?: CallOptions): Promise<ClusterGroup> {
     return this._value('ClusterGroups.find', { name }, {}, call);
   }
 
   /**
-   * One cluster group.
+   * Gets a cluster group.
    *
-   * Mirrors `GET /v1/clustergroups/{uid}`.
+   * Calls `GET /v1/clustergroups/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
@@ -269,20 +266,20 @@ export class ClusterGroups extends Calls {
   }
 
   /**
-   * Creates a cluster group and returns its uid.
+   * Creates a cluster group and returns its UID.
    *
-   * Mirrors `POST /v1/clustergroups`.
+   * Calls `POST /v1/clustergroups`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: ClusterGroupOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterGroups.create', {}, options, call);
   }
 
   /**
-   * Replaces a group's host clusters, and what virtual clusters on them are like.
+   * Replaces a cluster group's host clusters and virtual cluster settings.
    *
-   * Mirrors `PUT /v1/clustergroups/{uid}/hostCluster`.
+   * Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
@@ -293,7 +290,7 @@ export class ClusterGroups extends Calls {
   /**
    * Replaces a group's name, labels and annotations.
    *
-   * Mirrors `PUT /v1/clustergroups/{uid}/meta`.
+   * Calls `PUT /v1/clustergroups/{uid}/meta`.
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
@@ -302,9 +299,9 @@ export class ClusterGroups extends Calls {
   }
 
   /**
-   * Replaces the profiles that virtual clusters of a group get.
+   * Replaces the profiles that are applied to a group's virtual clusters.
    *
-   * Mirrors `PUT /v1/clustergroups/{uid}/profiles`.
+   * Calls `PUT /v1/clustergroups/{uid}/profiles`.
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
@@ -317,9 +314,9 @@ export class ClusterGroups extends Calls {
   }
 
   /**
-   * Deletes a cluster group. Its host clusters stay.
+   * Deletes a cluster group. Its host clusters are not deleted.
    *
-   * Mirrors `DELETE /v1/clustergroups/{uid}`.
+   * Calls `DELETE /v1/clustergroups/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */

@@ -1,39 +1,39 @@
 // Made by `make generate` from the definitions in palette-client.
 
 /**
- * How far Palette may go with an imported cluster. Mirrors `v1ImportClusterConfig.importMode`.
+ * The level of access that Palette has to an imported cluster. Mirrors `v1ImportClusterConfig.importMode`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ImportMode = {
-  /** It only watches. */
+  /** Palette only monitors the cluster. */
   ReadOnly: 'read-only',
 } as const;
 export type ImportMode = (typeof ImportMode)[keyof typeof ImportMode];
 
 /**
- * A cluster that exists already. Mirrors `v1SpectroMaasClusterImportEntity` and
+ * Options for importing an existing cluster. Mirrors `v1SpectroMaasClusterImportEntity` and
  * `v1SpectroGenericClusterImportEntity`.
  */
 export interface ImportOptions {
-  /** Annotations. */
+  /** The annotations of the cluster. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the cluster. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the cluster. */
   name: string;
-  /** How far Palette may go. By default it manages the cluster. */
+  /** The level of access that Palette has. Default: Palette manages the cluster. */
   mode?: ImportMode | undefined;
-  /** Where the authority's certificate is in the containers. */
+  /** The path at which the proxy's CA certificate is mounted in containers. */
   ca_container_mount_path?: string | undefined;
-  /** Where the authority's certificate is on the nodes. */
+  /** The path of the proxy's CA certificate on the nodes. */
   ca_host_path?: string | undefined;
-  /** The proxy for HTTP. */
+  /** The URL of the HTTP proxy. */
   http_proxy?: string | undefined;
-  /** The proxy for HTTPS. */
+  /** The URL of the HTTPS proxy. */
   https_proxy?: string | undefined;
-  /** What is reached without a proxy, with commas. */
+  /** The hosts that bypass the proxy, separated by commas. */
   no_proxy?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

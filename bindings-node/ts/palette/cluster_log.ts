@@ -4,60 +4,60 @@ import type { Many } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
 /**
- * Whose logs are collected. Mirrors `v1ClusterLogFetcherRequest.mode`.
+ * The kind of logs to collect. Mirrors `v1ClusterLogFetcherRequest.mode`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const LogMode = {
-  /** Those of the cluster. */
+  /** Collect cluster logs. */
   Cluster: 'cluster',
-  /** Those of applications. */
+  /** Collect application logs. */
   App: 'app',
 } as const;
 export type LogMode = (typeof LogMode)[keyof typeof LogMode];
 
-/** Which logs to collect. Mirrors `v1ClusterLogFetcherRequest`. */
+/** Options for collecting a cluster's logs. Mirrors `v1ClusterLogFetcherRequest`. */
 export interface LogOptions {
-  /** How far back, in minutes. */
+  /** How far back to collect logs, in minutes. */
   duration?: number | undefined;
-  /** The labels of the pods; all if there are none. */
+  /** Label selectors for the pods to collect logs from. Empty means all pods. */
   labels?: Many<string> | undefined;
-  /** The namespaces; all if there are none. */
+  /** The namespaces to collect logs from. Empty means all namespaces. */
   namespaces?: Many<string> | undefined;
-  /** Whose logs. By default the cluster's. */
+  /** Whether to collect cluster or application logs. Default: cluster logs. */
   mode?: LogMode | undefined;
-  /** The most lines of each log. */
+  /** Maximum number of lines to collect from each log. */
   lines?: number | undefined;
-  /** The nodes' own logs, by their paths. */
+  /** The paths of log files to collect from the nodes. */
   node_logs?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Logs that were asked for. Mirrors `v1ClusterLogFetcher`. */
+/** A request to collect a cluster's logs. Mirrors `v1ClusterLogFetcher`. */
 export interface LogRequest {
-  /** Name and uid. */
+  /** The log request's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What was collected. */
+  /** The cluster and the collected log file. */
   spec: LogRequestSpec;
-  /** Where it is. */
+  /** The current status of the log request. */
   status: LogRequestStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What logs were collected. Mirrors `v1ClusterLogFetcherSpec`. */
+/** The cluster and log file of a log collection request. Mirrors `v1ClusterLogFetcherSpec`. */
 export interface LogRequestSpec {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** The file. */
+  /** The collected log file. */
   file: string;
 }
 
-/** Where a collection of logs is. Mirrors `v1ClusterLogFetcherStatus`. */
+/** The status of a log collection request. Mirrors `v1ClusterLogFetcherStatus`. */
 export interface LogRequestStatus {
-  /** Where it is; a free word. */
+  /** The state of the log request, as a free-form string from Palette. */
   state: string;
 }

@@ -8,259 +8,269 @@ import type { NodePoolOptions } from './node_pool.js';
 import type { BackupPolicy, OsPatchPolicy, ScanPolicy } from './policy.js';
 
 /**
- * How far a binding reaches. Mirrors `v1ClusterRbacBinding.type`.
+ * The kind of a Kubernetes role binding. Mirrors `v1ClusterRbacBinding.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const BindingType = {
-  /** One namespace. */
+  /** Grants the role within one namespace. */
   RoleBinding: 'RoleBinding',
-  /** The cluster. */
+  /** Grants the role across the whole cluster. */
   ClusterRoleBinding: 'ClusterRoleBinding',
 } as const;
 export type BindingType = (typeof BindingType)[keyof typeof BindingType];
 
 /**
- * The part in a HyperShift installation. Mirrors `v1ClusterDeploymentType`.
+ * The role of a cluster in a HyperShift deployment. Mirrors `v1ClusterDeploymentType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const DeploymentType = {
-  /** Hosts control planes. */
+  /** The cluster hosts the control planes of other clusters. */
   HyperShift: 'hypershift',
-  /** Has its control plane hosted. */
+  /** The cluster's control plane is hosted on another cluster. */
   OpenShift: 'openshift',
 } as const;
 export type DeploymentType = (typeof DeploymentType)[keyof typeof DeploymentType];
 
 /**
- * How virtual clusters are reached. Mirrors `v1HostClusterEndpoint.type`.
+ * How virtual clusters are exposed on their host cluster. Mirrors `v1HostClusterEndpoint.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const HostEndpointType = {
-  /** Through an ingress. */
+  /** Exposed through an ingress. */
   Ingress: 'Ingress',
-  /** Through a load balancer. */
+  /** Exposed through a load balancer. */
   LoadBalancer: 'LoadBalancer',
 } as const;
 export type HostEndpointType = (typeof HostEndpointType)[keyof typeof HostEndpointType];
 
 /**
- * The kind of a role. Mirrors `v1ClusterRoleRef.kind`.
+ * The kind of a Kubernetes role. Mirrors `v1ClusterRoleRef.kind`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RoleKind = {
-  /** Of a namespace. */
+  /** A namespaced role. */
   Role: 'Role',
-  /** Of the cluster. */
+  /** A cluster-wide role. */
   ClusterRole: 'ClusterRole',
 } as const;
 export type RoleKind = (typeof RoleKind)[keyof typeof RoleKind];
 
 /**
- * Who gets a role. Mirrors `v1ClusterRbacSubjects.type`.
+ * The kind of subject in a Kubernetes role binding. Mirrors `v1ClusterRbacSubjects.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const SubjectType = {
-  /** A user. */
+  /** A Kubernetes user. */
   User: 'User',
-  /** A group. */
+  /** A Kubernetes group. */
   Group: 'Group',
-  /** A service account. */
+  /** A Kubernetes service account. */
   ServiceAccount: 'ServiceAccount',
 } as const;
 export type SubjectType = (typeof SubjectType)[keyof typeof SubjectType];
 
-/** Which clusters to list; all conditions must hold. Mirrors `v1SearchFilterSummarySpec`. */
+/**
+ * A filter for listing clusters. A cluster must match every field that you set. Mirrors
+ * `v1SearchFilterSummarySpec`.
+ */
 export interface ClusterFilter {
-  /** Exactly this name. */
+  /** Only results with exactly this name. */
   name?: string;
-  /** A part of the name. */
+  /** Only results whose name contains this text. */
   name_contains?: string;
-  /** The cloud, e.g. `maas`. */
+  /** Only clusters of this cloud type, such as `maas`. */
   cloud?: string;
-  /** Deleted clusters instead of the others. */
+  /** Whether to list deleted clusters instead of existing ones. */
   deleted?: boolean;
-  /** Virtual clusters, which run inside others, instead of the others. */
+  /** Whether to list virtual clusters instead of regular ones. */
   nested?: boolean;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A cluster as it is to be. Mirrors `v1SpectroMaasClusterEntity`. */
+/**
+ * The configuration of a new MAAS cluster.
+ *
+ * A cluster needs a cloud account, a MAAS DNS domain, an infrastructure profile and a control plane pool. Pass the
+ * options to `Clusters.validate` or `Clusters.create`.
+ *
+ * Mirrors `v1SpectroMaasClusterEntity`.
+ */
 export interface ClusterOptions {
-  /** The name; unique in its project. */
+  /** The name of the cluster. Must be unique within its project. */
   name: string;
   /**
-   * Labels; the console shows them as tags: `env` with the value `prod` as `env:prod`, one with the value
-   * `spectro__tag` as its name alone.
+   * The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the tag
+   * `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
    */
   labels?: Record<string, string> | undefined;
-  /** Annotations. */
+  /** The annotations of the cluster. */
   annotations?: Record<string, string> | undefined;
-  /** The cloud account. */
+  /** The UID of the cloud account to use. */
   cloud_account_uid: string | Pick<CloudAccount, 'metadata'>;
-  /** The profiles: one for the infrastructure, and add-ons. */
+  /** The cluster profiles: one infrastructure profile and any add-on profiles. */
   profiles?: Many<ProfileOptions> | undefined;
-  /** The node pools; one of them is the control plane. */
+  /** The node pools. One of them must be the control plane pool. */
   node_pools?: Many<NodePoolOptions> | undefined;
-  /** The DNS domain in MAAS; it cannot be changed later. */
+  /** The MAAS DNS domain. Cannot be changed after the cluster is created. */
   domain: string;
-  /** NTP servers in place of the image's. */
+  /** NTP servers that override those in the OS image. */
   ntp_servers?: Many<string> | undefined;
-  /** SSH keys of the user `spectro`. */
+  /** The SSH public keys to install for the `spectro` user on each node. */
   ssh_keys?: Many<string> | undefined;
-  /** Whether nodes have fixed addresses; then every pool needs a network. */
+  /** Whether nodes get static IP addresses. If true, every node pool needs a `network`. */
   static_ip?: boolean | undefined;
-  /** Whether the nodes are made hosts of LXD machines. */
+  /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;
-  /** A cluster template in place of profiles; it makes the time zone mandatory. */
+  /** The UID of a cluster template to use instead of `profiles`. Requires `timezone`. */
   template_uid?: string | undefined;
-  /** Who manages it. By default `PureManage`. */
+  /** How Palette manages the cluster. Default: `PureManage`. */
   cluster_type?: ClusterType | undefined;
-  /** When and what to back up. */
+  /** The schedule and content of backups. */
   backup_policy?: BackupPolicy | undefined;
-  /** When to scan. */
+  /** The schedule of compliance scans. */
   scan_policy?: ScanPolicy | undefined;
-  /** When the nodes' operating system is patched. */
+  /** The OS patching schedule for the nodes. */
   os_patch_policy?: OsPatchPolicy | undefined;
-  /** How long a control-plane node may be unready before it is replaced, e.g. `10m`. */
+  /** How long a control plane node can be `NotReady` before it is replaced, such as `10m`. */
   control_plane_health_check_timeout?: string | undefined;
-  /** Whether worker pools are updated at the same time. By default one after the other. */
+  /** Whether to update worker pools in parallel. Default: one pool at a time. */
   update_worker_pools_in_parallel?: boolean | undefined;
-  /** The time zone, e.g. `Europe/Berlin`. */
+  /** The time zone, such as `Europe/Berlin`. */
   timezone?: string | undefined;
-  /** Whether Palette leaves the cluster alone. */
+  /** Whether Palette's management of the cluster is paused. */
   pause?: boolean | undefined;
-  /** A free text about the cluster. */
+  /** Free-form text to store with the cluster. */
   meta_attribute?: string | undefined;
-  /** Where it stands. */
+  /** The geographic location of the cluster. */
   location?: Location | undefined;
-  /** Whether virtual clusters may run on it. */
+  /** The settings for hosting virtual clusters on this cluster. */
   host_cluster?: HostClusterOptions | undefined;
-  /** OpenShift or HyperShift. */
+  /** The OpenShift or HyperShift settings. */
   hyper_shift?: HyperShiftOptions | undefined;
-  /** Limits of namespaces. */
+  /** The resource quotas for namespaces. */
   namespaces?: Many<NamespaceOptions> | undefined;
-  /** Role bindings. */
+  /** The Kubernetes role bindings to create on the cluster. */
   rbacs?: Many<RbacOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Whether virtual clusters may run on a cluster, and how they are reached. Mirrors `v1HostClusterConfig`. */
+/** The settings for hosting virtual clusters on a cluster. Mirrors `v1HostClusterConfig`. */
 export interface HostClusterOptions {
-  /** Whether they may. */
+  /** Whether the cluster can host virtual clusters. */
   enabled?: boolean | undefined;
-  /** How they are reached. */
+  /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type?: HostEndpointType | undefined;
-  /** The ingress's host. */
+  /** The ingress hostname. */
   ingress_host?: string | undefined;
-  /** The ingress's port. */
+  /** The ingress port. */
   ingress_port?: number | undefined;
-  /** The load balancer's external addresses. */
+  /** The external IP addresses of the load balancer. */
   external_ips?: Many<string> | undefined;
-  /** The load balancer's traffic policy. */
+  /** The external traffic policy of the load balancer. */
   external_traffic_policy?: string | undefined;
-  /** The networks (CIDR) that may reach the load balancer. */
+  /** The source CIDRs that are allowed to reach the load balancer. */
   source_ranges?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** OpenShift or HyperShift. Mirrors `v1HyperShiftConfig`. */
+/** The OpenShift or HyperShift settings of a cluster. Mirrors `v1HyperShiftConfig`. */
 export interface HyperShiftOptions {
-  /** The part. */
+  /** The cluster's role: a HyperShift host or a hosted OpenShift cluster. */
   deployment_type?: DeploymentType | undefined;
-  /** The cluster that hosts the control plane; required for `openshift`. */
+  /** The UID of the cluster that hosts the control plane. Required for `openshift`. */
   host_cluster_uid?: string | Pick<Cluster, 'metadata'> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where a cluster stands. Mirrors `v1ClusterLocation`. */
+/** The geographic location of a cluster. Mirrors `v1ClusterLocation`. */
 export interface Location {
-  /** The country's code. */
+  /** The country code. */
   country_code?: string | undefined;
-  /** The country's name. */
+  /** The country name. */
   country_name?: string | undefined;
-  /** The region's code. */
+  /** The region code. */
   region_code?: string | undefined;
-  /** The region's name. */
+  /** The region name. */
   region_name?: string | undefined;
   /** The latitude, in degrees. */
   latitude?: number | undefined;
   /** The longitude, in degrees. */
   longitude?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The limits of a namespace. Mirrors `v1ClusterNamespaceResourceInputEntity`. */
+/** The resource quota for a namespace. Mirrors `v1ClusterNamespaceResourceInputEntity`. */
 export interface NamespaceOptions {
-  /** The name, or a pattern. */
+  /** The namespace name, or a regular expression if `is_regex` is set. */
   name: string;
   /** Whether the name is a regular expression. */
   is_regex?: boolean | undefined;
-  /** The most CPU cores. */
+  /** Maximum number of CPU cores. */
   cpu_cores?: number | undefined;
-  /** The most memory, in MiB. */
+  /** Maximum memory, in MiB. */
   memory_mib?: number | undefined;
-  /** The most GPUs; -1 means no limit. */
+  /** Maximum number of GPUs. -1 means no limit. */
   gpu_limit?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A change of a cluster's profiles. Mirrors `v1SpectroClusterProfiles`. */
+/** A change to the profiles attached to a cluster. Mirrors `v1SpectroClusterProfiles`. */
 export interface ProfilesOptions {
-  /** The profiles. Required. */
+  /** The profiles to attach or update. Required. */
   profiles?: Many<ProfileOptions> | undefined;
-  /** When the change is carried out. By default at once. */
+  /** When to apply the change. Default: immediately. */
   apply?: ApplyAction | undefined;
-  /** Whether the notification of this update is closed. By default not. */
+  /** Whether to mark the notification for this update as resolved. Default: false. */
   resolve_notification?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Role bindings. Mirrors `v1ClusterRbacInputEntity`. */
+/** A named set of Kubernetes role bindings. Mirrors `v1ClusterRbacInputEntity`. */
 export interface RbacOptions {
-  /** The name. */
+  /** The name of the set of role bindings. */
   name?: string | undefined;
-  /** The bindings. */
+  /** The role bindings in the set. */
   bindings?: Many<RoleBindingOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who gets which role. Mirrors `v1ClusterRbacBinding`. */
+/** A Kubernetes role binding, which grants a role to subjects. Mirrors `v1ClusterRbacBinding`. */
 export interface RoleBindingOptions {
-  /** How far it reaches. */
+  /** The kind of binding: `RoleBinding` or `ClusterRoleBinding`. */
   kind?: BindingType | undefined;
-  /** The namespace. */
+  /** The namespace that a `RoleBinding` applies to. */
   namespace?: string | undefined;
-  /** The role's kind. */
+  /** The kind of role: `Role` or `ClusterRole`. */
   role_kind?: RoleKind | undefined;
   /** The role's name. */
   role_name?: string | undefined;
-  /** Who gets it. */
+  /** The users, groups and service accounts that are granted the role. */
   subjects?: Many<SubjectOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who gets a role. Mirrors `v1ClusterRbacSubjects`. */
+/** A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`. */
 export interface SubjectOptions {
-  /** Its kind. */
+  /** The kind of subject: user, group or service account. */
   kind?: SubjectType | undefined;
-  /** Its name. */
+  /** The name of the user, group or service account. */
   name?: string | undefined;
-  /** Its namespace. */
+  /** The namespace of the service account. */
   namespace?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -8,324 +8,330 @@ import type { Architecture } from './node_pool.js';
 import type { Pack } from './pack.js';
 
 /**
- * How far something follows FIPS. Mirrors `v1ClusterFipsMode`.
+ * A level of FIPS compliance. Mirrors `v1ClusterFipsMode`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const FipsMode = {
-  /** In every part. */
+  /** All components are FIPS-compliant. */
   Full: 'full',
-  /** Not at all. */
+  /** No components are FIPS-compliant. */
   None: 'none',
-  /** In some parts. */
+  /** Some components are FIPS-compliant. */
   Partial: 'partial',
-  /** Not known. */
+  /** The FIPS compliance is unknown. */
   Unknown: 'unknown',
 } as const;
 export type FipsMode = (typeof FipsMode)[keyof typeof FipsMode];
 
-/** Cloud and node pools of a cluster. Mirrors `v1CloudConfigMeta`. */
+/** A summary of a cluster's cloud configuration and node pools. Mirrors `v1CloudConfigMeta`. */
 export interface CloudConfigSummary {
-  /** The cloud configuration's uid. */
+  /** The UID of the cloud configuration. */
   uid: string;
-  /** The cloud. */
+  /** The cloud type, such as `maas`. */
   cloud_type: string;
-  /** The node pools. */
+  /** The node pools of the cluster. */
   node_pools: NodePoolSummary[];
-  /** The node pools that other clusters lend. */
+  /** The hybrid node pools, whose nodes are provided by other clusters. */
   hybrid_node_pools: NodePoolSummary[];
 }
 
-/** What the cloud costs. Mirrors `v1CloudCost`. */
+/** A cloud infrastructure cost, split into compute and storage. Mirrors `v1CloudCost`. */
 export interface CloudCost {
-  /** Machines, per hour. */
+  /** The compute cost, per hour. */
   compute: number;
-  /** Disks, per hour. */
+  /** The storage cost, per hour. */
   storage: number;
-  /** All together, per hour. */
+  /** The total cost, per hour. */
   total: number;
 }
 
-/** Where a listed cluster stands. Mirrors `v1ClusterMetaSpecLocation`. */
+/** The geographic location in a cluster summary. Mirrors `v1ClusterMetaSpecLocation`. */
 export interface ClusterCoordinates {
   /** Latitude and longitude, in degrees. */
   coordinates: number[];
-  /** The country's code. */
+  /** The country code. */
   country_code: string;
-  /** The country's name. */
+  /** The country name. */
   country_name: string;
-  /** The region's code. */
+  /** The region code. */
   region_code: string;
-  /** The region's name. */
+  /** The region name. */
   region_name: string;
 }
 
-/** Whether a cluster follows FIPS. Mirrors `v1ClusterFips`. */
+/** The FIPS compliance of a cluster or profile. Mirrors `v1ClusterFips`. */
 export interface ClusterFips {
-  /** The mode. */
+  /** The level of FIPS compliance. */
   mode: FipsMode | null;
 }
 
-/** How far the import of a cluster is. Mirrors `v1ClusterImport`. */
+/** The import status of a cluster. Mirrors `v1ClusterImport`. */
 export interface ClusterImport {
-  /** The command or the address that imports it. */
+  /** The command or URL that imports the cluster. */
   import_link: string;
-  /** Whether it existed before Palette. */
+  /** Whether the cluster was created outside Palette. */
   is_brownfield: boolean;
-  /** Where it is; a free word. */
+  /** The state of the import, as a free-form string from Palette. */
   state: string;
 }
 
-/** What a cluster uses. Mirrors `v1SpectroClusterMetrics`. */
+/** The CPU and memory usage of a cluster. Mirrors `v1SpectroClusterMetrics`. */
 export interface ClusterMetrics {
-  /** CPU. */
+  /** The CPU usage. */
   cpu: ResourceMetrics | null;
-  /** Memory. */
+  /** The memory usage. */
   memory: ResourceMetrics | null;
 }
 
-/** A cluster at a glance. Mirrors `v1SpectroClusterUidSummary`. */
+/** A dashboard overview of a cluster. Mirrors `v1SpectroClusterUidSummary`. */
 export interface ClusterOverview {
-  /** Name, uid, labels. */
+  /** The cluster's metadata, including its name, UID and labels. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster. */
   spec: ClusterOverviewSpec;
-  /** How it is. */
+  /** The current status of the cluster. */
   status: ClusterOverviewStatus;
-  /** The same as `status.state`. It is not enumerable. */
+  /** Alias of `status.state`. This property is not enumerable. */
   readonly state: ClusterState | null;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a cluster consists of. Mirrors the `spec` of `v1SpectroClusterUidSummary`. */
+/**
+ * The cloud configuration, cloud account and profiles in a cluster overview. Mirrors the `spec` of
+ * `v1SpectroClusterUidSummary`.
+ */
 export interface ClusterOverviewSpec {
-  /** Cloud and node pools. */
+  /** A summary of the cloud configuration and node pools. */
   cloud_config: CloudConfigSummary | null;
-  /** The cloud account. */
+  /** The cloud account that the cluster uses. */
   cloud_account: Reference | null;
-  /** The attached profiles. */
+  /** The profiles attached to the cluster. */
   profiles: ProfileSummary[];
-  /** The architectures of its nodes. */
+  /** The CPU architectures of the cluster's nodes. */
   architectures: Architecture[];
-  /** The infrastructure's profile. */
+  /** The infrastructure profile of the cluster. */
   profile: ProfileSummary | null;
 }
 
-/** How a cluster is, with its health. Mirrors `v1SpectroClusterUidStatusSummary`. */
+/** The status and health in a cluster overview. Mirrors `v1SpectroClusterUidStatusSummary`. */
 export interface ClusterOverviewStatus {
-  /** Where it is. */
+  /** The lifecycle state of the cluster. */
   state: ClusterState | null;
-  /** How it feels; absent while it is being provisioned. */
+  /** The health of the cluster. Absent while the cluster is being provisioned. */
   health: Health | null;
-  /** Versions and kubeconfigs. */
+  /** The Kubernetes version and the availability of kubeconfigs. */
   kube_meta: KubeMeta | null;
-  /** The steps of its provisioning. */
+  /** The conditions that track the cluster's provisioning. */
   conditions: Condition[];
-  /** The state of each pack. */
+  /** The installation status of each pack. */
   packs: PackStatus[];
-  /** Where its API server is. */
+  /** The endpoints of the cluster's Kubernetes API server. */
   api_endpoints: ApiEndpoint[];
-  /** Whether an update waits for approval. */
+  /** Shows whether an update is waiting for approval. */
   notifications: PendingNotifications | null;
-  /** When its creation was aborted. */
+  /** When the cluster's creation was aborted, if it was. */
   abort_timestamp: string | null;
-  /** Services of its add-ons. */
+  /** The services that the cluster's add-ons expose. */
   add_on_services: AddOnService[];
-  /** How far its import is. */
+  /** The import status, for an imported cluster. */
   import_status: ClusterImport | null;
-  /** What it has cost. */
+  /** The accumulated cost of the cluster. */
   cost: ResourceCost | null;
-  /** Whether it follows FIPS. */
+  /** The FIPS compliance of the cluster. */
   fips: ClusterFips | null;
-  /** What it costs per hour. */
+  /** The hourly cost of the cluster. */
   hourly_rate: ResourceCost | null;
-  /** Where it stands. */
+  /** The geographic location of the cluster. */
   location: ClusterCoordinates | null;
-  /** What it uses. */
+  /** The CPU and memory usage of the cluster. */
   metrics: ClusterMetrics | null;
-  /** Addresses of its services. */
+  /** The load balancer services that the cluster exposes. */
   services: LoadBalancerService[];
-  /** Whether a change of profiles waits to be carried out. */
+  /** Shows whether a profile change is waiting to be applied. */
   spc_apply: ApplyStatus | null;
-  /** Past upgrades. */
+  /** The upgrade history of the cluster. */
   upgrades: Upgrade[];
-  /** Virtual clusters on it, or the cluster that it runs on. */
+  /** The virtual clusters on this cluster or, for a virtual cluster, its host cluster. */
   virtual_clusters: VirtualClusters | null;
-  /** The workspaces that it belongs to. */
+  /** The workspaces that the cluster belongs to. */
   workspaces: Reference[];
 }
 
-/** Settings of a listed cluster. Mirrors `v1ClusterConfigResponse`. */
+/** The time zone and cluster group in a cluster summary. Mirrors `v1ClusterConfigResponse`. */
 export interface ClusterSettingsSummary {
-  /** The cluster group that it belongs to. */
+  /** The cluster group that the cluster belongs to. */
   host_cluster: HostClusterSummary | null;
-  /** The time zone, e.g. `Europe/Berlin`. */
+  /** The time zone, such as `Europe/Berlin`. */
   timezone: string;
 }
 
-/** A cluster in a list. Mirrors `v1SpectroClusterSummary`. */
+/** A summary of a cluster, as returned by list calls. Mirrors `v1SpectroClusterSummary`. */
 export interface ClusterSummary {
-  /** Name, uid, labels. */
+  /** The cluster's metadata, including its name, UID and labels. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster. */
   spec: ClusterSummarySpec;
-  /** How it is. */
+  /** The current status of the cluster. */
   status: ClusterSummaryStatus;
-  /** The same as `status.state`. It is not enumerable. */
+  /** Alias of `status.state`. This property is not enumerable. */
   readonly state: ClusterState | null;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a listed cluster consists of. Mirrors the `specSummary` of `v1SpectroClusterSummary`. */
+/**
+ * The cloud configuration, project and profiles in a cluster summary. Mirrors the `specSummary` of
+ * `v1SpectroClusterSummary`.
+ */
 export interface ClusterSummarySpec {
-  /** Cloud and node pools. */
+  /** A summary of the cloud configuration and node pools. */
   cloud_config: CloudConfigSummary | null;
-  /** The cloud account. */
+  /** The cloud account that the cluster uses. */
   cloud_account_meta: Reference | null;
-  /** The project. */
+  /** The project that contains the cluster. */
   project_meta: Reference | null;
-  /** The attached profiles. */
+  /** The profiles attached to the cluster. */
   profiles: ProfileSummary[];
-  /** The architectures of its nodes. */
+  /** The CPU architectures of the cluster's nodes. */
   architectures: Architecture[];
-  /** Settings. */
+  /** The cluster's time zone and cluster group. */
   settings: ClusterSettingsSummary | null;
-  /** The infrastructure's profile. */
+  /** The infrastructure profile of the cluster. */
   profile: ProfileSummary | null;
 }
 
-/** How a listed cluster is. Mirrors the `status` of `v1SpectroClusterSummary`. */
+/** The status and health in a cluster summary. Mirrors the `status` of `v1SpectroClusterSummary`. */
 export interface ClusterSummaryStatus {
-  /** Where it is. */
+  /** The lifecycle state of the cluster. */
   state: ClusterState | null;
-  /** How it feels. */
+  /** The health of the cluster. */
   health: Health | null;
-  /** Whether a repave waits for approval. */
+  /** The repave status, which shows whether a repave is waiting for approval. */
   repave: RepaveSummary | null;
-  /** Whether an update waits for approval. */
+  /** Shows whether an update is waiting for approval. */
   notifications: PendingNotifications | null;
-  /** How far its import is. */
+  /** The import status, for an imported cluster. */
   import_status: ClusterImport | null;
-  /** What it has cost. */
+  /** The accumulated cost of the cluster. */
   cost: ResourceCost | null;
-  /** Whether it follows FIPS. */
+  /** The FIPS compliance of the cluster. */
   fips: ClusterFips | null;
-  /** What it costs per hour. */
+  /** The hourly cost of the cluster. */
   hourly_rate: ResourceCost | null;
-  /** Where it stands. */
+  /** The geographic location of the cluster. */
   location: ClusterCoordinates | null;
-  /** What it uses. */
+  /** The CPU and memory usage of the cluster. */
   metrics: ClusterMetrics | null;
-  /** Virtual clusters on it, or the cluster that it runs on. */
+  /** The virtual clusters on this cluster or, for a virtual cluster, its host cluster. */
   virtual_clusters: VirtualClusters | null;
 }
 
-/** The cluster group of a listed cluster. Mirrors `v1HostClusterConfigResponse`. */
+/** The cluster group in a cluster summary. Mirrors `v1HostClusterConfigResponse`. */
 export interface HostClusterSummary {
-  /** The cluster group. */
+  /** The cluster group that the cluster belongs to. */
   cluster_group: Reference | null;
 }
 
-/** Versions and kubeconfigs. Mirrors `v1KubeMeta`. */
+/** The Kubernetes version of a cluster and the availability of its kubeconfigs. Mirrors `v1KubeMeta`. */
 export interface KubeMeta {
-  /** The version of Kubernetes. */
+  /** The Kubernetes version. */
   kubernetes_version: string;
-  /** Whether the administrator's kubeconfig can be read. */
+  /** Whether the admin kubeconfig is available. */
   has_kube_config: boolean;
-  /** Whether the users' kubeconfig can be read. */
+  /** Whether the client (user) kubeconfig is available. */
   has_kube_config_client: boolean;
-  /** Whether there is a manifest. */
+  /** Whether a manifest is available for the cluster. */
   has_manifest: boolean;
 }
 
-/** Whether a virtual cluster is paused. Mirrors `v1LifecycleStatus`. */
+/** The pause status of a virtual cluster. Mirrors `v1LifecycleStatus`. */
 export interface LifecycleStatus {
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** Where it is: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`. */
+  /** The lifecycle state: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`. */
   state: string;
 }
 
-/** A node pool at a glance. Mirrors `v1MachinePoolMeta`. */
+/** A summary of a node pool. Mirrors `v1MachinePoolMeta`. */
 export interface NodePoolSummary {
-  /** Whether its nodes are the control plane. */
+  /** Whether this is the control plane pool. */
   is_control_plane: boolean;
-  /** The nodes that it is to have. */
+  /** The desired number of nodes. */
   size: number;
-  /** The healthy ones. */
+  /** The number of healthy nodes. */
   healthy: number;
-  /** Those in maintenance. */
+  /** The number of nodes in maintenance mode. */
   maintenance_mode: number;
   /** The pool's labels. */
   labels: string[];
-  /** The cloud, e.g. `maas` or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: string;
-  /** The profile of its nodes, if it has one of its own. */
+  /** The pool's own infrastructure profile, if it has one. */
   infra_profile: ProfileSummary | null;
 }
 
-/** A profile of a cluster at a glance. Mirrors `v1ClusterProfileTemplateMeta`. */
+/** A summary of a profile that is attached to a cluster. Mirrors `v1ClusterProfileTemplateMeta`. */
 export interface ProfileSummary {
-  /** The uid. */
+  /** The UID of the profile. */
   uid: string;
-  /** The name. */
+  /** The name of the profile. */
   name: string;
-  /** What it is for. */
+  /** The profile type, such as `cluster`, `infra` or `add-on`. */
   kind: string;
-  /** Counts the changes. */
+  /** A revision counter that increases when the profile changes. */
   version: number;
-  /** The packs. */
+  /** The packs in the profile. */
   packs: Pack[];
-  /** The cloud, e.g. `maas` or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the profile, such as `project`, `tenant` or `system`. */
   scope: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** What something costs. Mirrors `v1ResourceCost`. */
+/** The cost of a resource. Mirrors `v1ResourceCost`. */
 export interface ResourceCost {
-  /** What the cloud costs. */
+  /** The cloud infrastructure cost. */
   cloud: CloudCost | null;
-  /** All together, per hour. */
+  /** The total cost, per hour. */
   total: number;
 }
 
-/** What is used of one resource. Mirrors `v1ComputeMetrics`. */
+/** Usage metrics for one resource, such as CPU or memory. Mirrors `v1ComputeMetrics`. */
 export interface ResourceMetrics {
-  /** When it was last measured. */
+  /** When the metrics were last updated. */
   last_updated_time: string | null;
-  /** The limit. */
+  /** The total of the resource limits. */
   limit: number;
-  /** What is asked for. */
+  /** The total of the resource requests. */
   request: number;
-  /** What there is. */
+  /** The total capacity. */
   total: number;
-  /** The unit. */
+  /** The unit of the values. */
   unit: string;
-  /** What is used. */
+  /** The amount in use. */
   usage: number;
 }
 
-/** Virtual clusters on a cluster, or the cluster that a virtual one runs on. Mirrors `v1Virtual`. */
+/** The virtual clusters on a host cluster, or the host of a virtual cluster. Mirrors `v1Virtual`. */
 export interface VirtualClusters {
-  /** The applications. */
+  /** The application deployments on the virtual cluster. */
   app_deployments: Reference[];
-  /** The cluster group. */
+  /** The cluster group that the cluster belongs to. */
   cluster_group: Reference | null;
-  /** The cluster that it runs on. */
+  /** The host cluster, if this is a virtual cluster. */
   host_cluster: Reference | null;
-  /** Whether it is paused. */
+  /** Shows whether the virtual cluster is running or paused. */
   lifecycle_status: LifecycleStatus | null;
-  /** Where it is; a free word. */
+  /** The state of the virtual cluster, as a free-form string from Palette. */
   state: string;
-  /** The virtual clusters. */
+  /** The virtual clusters that run on this cluster. */
   virtual_clusters: Reference[];
 }

@@ -2,14 +2,14 @@
 
 import type { Many } from '../calls.js';
 
-/** What to change of a cluster. */
+/** The description, tags or labels to set on a cluster. */
 export interface ClusterUpdate {
-  /** Free text. */
+  /** A description of the cluster. */
   description?: string | undefined;
-  /** All tags: `key:value`, or `key` alone. */
+  /** The complete list of tags, each written as `key:value` or `key`. */
   tags?: Many<string> | undefined;
-  /** The same as labels. */
+  /** The complete set of labels. An alternative to `tags`. */
   labels?: Record<string, string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

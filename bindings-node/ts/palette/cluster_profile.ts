@@ -8,394 +8,394 @@ import type { Pack, PackOptions, PackType } from './pack.js';
 import type { ProfileVariable, VariableOptions, VariablesOptions } from './variable.js';
 
 /**
- * The format of a file.
+ * The file format for exporting or importing a profile.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const FileFormat = {
-  /** YAML. */
+  /** The YAML format. */
   Yaml: 'yaml',
-  /** JSON. */
+  /** The JSON format. */
   Json: 'json',
 } as const;
 export type FileFormat = (typeof FileFormat)[keyof typeof FileFormat];
 
 /**
- * What a profile is for. Mirrors `v1ProfileType`.
+ * The type of a cluster profile. Mirrors `v1ProfileType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ProfileType = {
-  /** A whole cluster. */
+  /** A full profile, with infrastructure layers and add-ons. */
   Cluster: 'cluster',
-  /** The layers below the add-ons. */
+  /** An infrastructure profile, with the OS, Kubernetes, network and storage layers. */
   Infra: 'infra',
-  /** Add-ons. */
+  /** An add-on profile. */
   AddOn: 'add-on',
-  /** Palette's own. */
+  /** A profile that Palette itself uses. */
   System: 'system',
 } as const;
 export type ProfileType = (typeof ProfileType)[keyof typeof ProfileType];
 
 /**
- * Whom something belongs to. Mirrors `v1Scope`.
+ * The scope that a resource or role belongs to. Mirrors `v1Scope`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const Scope = {
-  /** To Palette itself. */
+  /** The whole Palette installation. */
   System: 'system',
-  /** To the tenant. */
+  /** The tenant, across all of its projects. */
   Tenant: 'tenant',
-  /** To a project. */
+  /** A single project. */
   Project: 'project',
-  /** To single resources. */
+  /** Individual resources. */
   Resource: 'resource',
 } as const;
 export type Scope = (typeof Scope)[keyof typeof Scope];
 
-/** What became of a deletion of several things. Mirrors `v1BulkDeleteResponse`. */
+/** The result of a bulk deletion. Mirrors `v1BulkDeleteResponse`. */
 export interface BulkDeletion {
-  /** How many were deleted. */
+  /** The number of resources that were deleted. */
   deleted_count: number;
-  /** Those that were not, and why. */
+  /** The resources that could not be deleted, with the reasons. */
   failures: DeletionFailure[];
-  /** Whether it succeeded. */
+  /** Whether the deletion succeeded. */
   is_succeeded: boolean;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
 }
 
-/** A cluster profile of one version. Mirrors `v1ClusterProfile`. */
+/**
+ * One version of a cluster profile, the stack of packs that Palette installs on a cluster. Mirrors
+ * `v1ClusterProfile`.
+ */
 export interface ClusterProfile {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The cluster profile's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster profile. */
   spec: ClusterProfileSpec;
-  /** Where it is in use. */
+  /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
-  /** The same as `spec.version`. It is not enumerable. */
+  /** Alias of `spec.version`. This property is not enumerable. */
   readonly version: string;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which profiles to list. Mirrors `v1ClusterProfileFilterSpec`. */
+/** A filter for listing cluster profiles. Mirrors `v1ClusterProfileFilterSpec`. */
 export interface ClusterProfileFilter {
-  /** Exactly this name. */
+  /** Only results with exactly this name. */
   name?: string;
-  /** A part of the name. */
+  /** Only results whose name contains this text. */
   name_contains?: string;
-  /** Exactly this version. */
+  /** Only profiles with exactly this version. */
   version?: string;
-  /** The clouds, e.g. `maas`. */
+  /** Only results for these cloud types, such as `maas`. */
   clouds?: Many<string>;
-  /** What they are for. */
+  /** Only profiles of these types. */
   kinds?: Many<ProfileType>;
-  /** With one of these tags. */
+  /** Only results that have one of these tags. */
   tags?: Many<string>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Name, labels, annotations and version of a profile. Mirrors `v1ProfileMetaEntity`. */
+/** The name, labels, annotations and version of a profile. Mirrors `v1ProfileMetaEntity`. */
 export interface ClusterProfileMetadataOptions {
-  /** Annotations, among them `description`. */
+  /** The annotations of the profile. The `description` annotation holds its description. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the profile. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the profile. */
   name: string;
-  /** The version, e.g. `1.2.0`. */
+  /** The version of the profile, such as `1.2.0`. */
   version?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A cluster profile as it is to be. Mirrors `v1ClusterProfileEntity`. */
+/** The desired configuration of a cluster profile. Mirrors `v1ClusterProfileEntity`. */
 export interface ClusterProfileOptions {
-  /** Annotations, among them `description`. */
+  /** The annotations of the cluster profile. The `description` annotation holds its description. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the cluster profile. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name; unique together with the version. */
+  /** The name of the profile. The combination of name and version must be unique. */
   name: string;
-  /** The cloud, e.g. `maas`, or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: string;
-  /** The packs, from the lowest layer upwards. */
+  /** The packs in the profile, ordered from the lowest layer to the highest. */
   packs?: Many<ProfilePackOptions> | undefined;
-  /** What it is for. By default a whole cluster. */
+  /** The profile type. Default: a full cluster profile. */
   kind?: ProfileType | undefined;
-  /** The variables. */
+  /** The variables of the profile. */
   variables?: Many<VariableOptions> | undefined;
-  /** The version, e.g. `1.2.0`. By default `1.0.0`. */
+  /** The profile version, such as `1.2.0`. Default: `1.0.0`. */
   version?: string | undefined;
-  /** Whether clusters can have it at once. */
+  /** Whether to publish the profile immediately so that clusters can use it. */
   publish?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a profile consists of. Mirrors `v1ClusterProfileSpec`. */
+/** The specification of a profile. Mirrors `v1ClusterProfileSpec`. */
 export interface ClusterProfileSpec {
-  /** The profile's version, e.g. `1.2.0`. */
+  /** The profile's version, such as `1.2.0`. */
   version: string;
   /** All versions of the profile. */
   versions: ClusterProfileVersion[];
-  /** What clusters get. */
+  /** The published content, which clusters use. */
   published: ClusterProfileTemplate | null;
-  /** What is being edited. */
+  /** The unpublished draft. */
   draft: ClusterProfileTemplate | null;
 }
 
-/** Where a profile is in use. Mirrors `v1ClusterProfileStatus`. */
+/** The status of a cluster profile, including where it is used. Mirrors `v1ClusterProfileStatus`. */
 export interface ClusterProfileStatus {
-  /** Whether it is published. */
+  /** Whether the profile is published. */
   is_published: boolean;
-  /** Whether its values hold macros of the user. */
+  /** Whether the pack values contain user-defined macros. */
   has_user_macros: boolean;
-  /** The clusters that use it. */
+  /** The clusters that use the cluster profile. */
   in_use_clusters: Reference[];
-  /** The uids of the clusters that use it. */
+  /** The UIDs of the clusters that use the profile. */
   in_use_cluster_uids: string[];
-  /** Whether it follows FIPS. */
+  /** The FIPS compliance of the cluster profile. */
   fips: ClusterFips | null;
-  /** The cluster templates that use it. */
+  /** The cluster templates that use the cluster profile. */
   in_use_cluster_templates: Reference[];
-  /** How its packs are. */
+  /** The number of deleted, deprecated and disabled packs in the profile. */
   pack: ProfilePacks | null;
 }
 
-/** A profile in a list. Mirrors `v1ClusterProfileSummary`. */
+/** A summary of a profile, as returned by list calls. Mirrors `v1ClusterProfileSummary`. */
 export interface ClusterProfileSummary {
-  /** Name and uid. */
+  /** The cluster profile's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster profile. */
   spec: ClusterProfileSpec;
-  /** Where it is in use. */
+  /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
-  /** The same as `spec.version`. It is not enumerable. */
+  /** Alias of `spec.version`. This property is not enumerable. */
   readonly version: string;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** The packs of a profile. Mirrors `v1ClusterProfileTemplate`. */
+/** The content of a cluster profile: its type and its packs. Mirrors `v1ClusterProfileTemplate`. */
 export interface ClusterProfileTemplate {
-  /** The uid. */
+  /** The UID of the profile. */
   uid: string;
-  /** The name. */
+  /** The name of the profile. */
   name: string;
-  /** The cloud, e.g. `maas` or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: string;
-  /** What it is for. */
+  /** The profile type, such as `cluster`, `infra` or `add-on`. */
   kind: ProfileType | null;
-  /** The packs, from the lowest layer upwards. */
+  /** The packs in the profile, ordered from the lowest layer to the highest. */
   packs: Pack[];
   /** The profile's version. */
   profile_version: string;
-  /** Counts the changes. */
+  /** A revision counter that increases when the profile changes. */
   version: number;
-  /** What the copy belongs to. */
+  /** The resource that this copy of the profile belongs to. */
   related_object: Reference | null;
-  /** The registries of its packs. */
+  /** The registries that provide the profile's packs. */
   pack_server_refs: Reference[];
-  /** What opens the registries. */
+  /** The secret for accessing the pack registries. */
   pack_server_secret: string | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: ProfileType | null;
 }
 
-/** A version of a profile and its uid. Mirrors `v1ClusterProfileVersion`. */
+/** The version number and UID of one profile version. Mirrors `v1ClusterProfileVersion`. */
 export interface ClusterProfileVersion {
-  /** The uid of the profile in that version. */
+  /** The UID of this version of the profile. */
   uid: string;
-  /** The version. */
+  /** The profile version, such as `1.2.0`. */
   version: string;
 }
 
-/** The copy of a profile. Mirrors `v1ClusterProfileCloneMetaInputEntity`. */
+/** Options for cloning a cluster profile. Mirrors `v1ClusterProfileCloneMetaInputEntity`. */
 export interface CopyProfileOptions {
-  /** The name. */
+  /** The name of the new profile. */
   name: string;
-  /** The project that gets it. By default the one of the call. */
+  /** The UID of the project to clone the profile into. Default: the client's project. */
   project_uid?: string | undefined;
-  /** Whom it is to belong to. By default a project. */
+  /** The scope that owns the new profile. Default: project. */
   scope: Scope;
-  /** The version. By default that of the original. */
+  /** The version of the new profile. Default: the version of the original. */
   version?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Something that was not deleted. Mirrors `v1BulkDeleteFailure`. */
+/** A resource that a bulk deletion could not delete. Mirrors `v1BulkDeleteFailure`. */
 export interface DeletionFailure {
-  /** Why not. */
+  /** The reason why the resource was not deleted. */
   message: string;
-  /** The name. */
+  /** The name of the resource. */
   name: string;
-  /** The uid. */
+  /** The UID of the resource. */
   uid: string;
 }
 
-/** A manifest of a pack. Mirrors `v1ManifestEntity`. */
+/** A Kubernetes manifest that is attached to a pack. Mirrors `v1ManifestEntity`. */
 export interface Manifest {
-  /** Name and uid. */
+  /** The manifest's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the manifest. */
   spec: ManifestSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
 /** The content of a manifest. Mirrors `v1ManifestData`. */
 export interface ManifestContent {
-  /** The content, in YAML. */
+  /** The manifest content, as YAML. */
   content: string;
-  /** The digest. */
+  /** The digest of the manifest content. */
   digest: string;
 }
 
-/** What a manifest holds. Mirrors `v1ManifestSpec`. */
+/** The draft and published content of a manifest. Mirrors `v1ManifestSpec`. */
 export interface ManifestSpec {
-  /** What is being edited. */
+  /** The unpublished draft. */
   draft: ManifestContent | null;
-  /** What clusters get. */
+  /** The published content, which clusters use. */
   published: ManifestContent | null;
 }
 
-/** A manifest of a new pack. Mirrors `v1ManifestInputEntity`. */
+/** A Kubernetes manifest to attach to a new pack. Mirrors `v1ManifestInputEntity`. */
 export interface NewManifestOptions {
-  /** The content, in YAML. */
+  /** The manifest content, as YAML. */
   content: string;
-  /** The name. */
+  /** The name of the manifest. */
   name: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The name of a profile in one version. Mirrors `v1ClusterProfileMetadata`. */
+/** The name, UID and version of a cluster profile. Mirrors `v1ClusterProfileMetadata`. */
 export interface ProfileName {
-  /** Name and uid. */
+  /** The profile's metadata, including its name and UID. */
   metadata: Reference;
-  /** Which version, and for which cloud. */
+  /** The version and cloud type of the profile. */
   spec: ProfileNameSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which version of a profile, and for which cloud. Mirrors `v1ClusterProfileMetadata.spec`. */
+/** The version and cloud type of a profile. Mirrors `v1ClusterProfileMetadata.spec`. */
 export interface ProfileNameSpec {
-  /** The cloud, e.g. `maas` or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: string;
-  /** The version. */
+  /** The version of the profile. */
   version: string;
 }
 
-/** A profile on a cluster, with the cluster's own values. Mirrors `v1SpectroClusterProfileEntity`. */
+/** A profile to attach to a cluster, with cluster-specific values. Mirrors `v1SpectroClusterProfileEntity`. */
 export interface ProfileOptions {
-  /** The profile's uid. */
+  /** The UID of the profile. */
   uid: string | Pick<ClusterProfile, 'metadata'>;
   /**
-   * The uid of the attached profile that this one replaces: its former version. Without it an update adds the
-   * profile a second time.
+   * The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
+   * second time.
    */
   replaces?: string | undefined;
-  /** Packs whose values differ from the profile's. */
+  /** The packs whose values override the profile's. */
   packs?: Many<PackOptions> | undefined;
-  /** The profile's variables. */
+  /** The values for the profile's variables. */
   variables?: Many<Variable> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/**
- * A pack of a new profile. Either its uid says which one, or registry, name and tag do. Mirrors
- * `v1PackManifestEntity`.
- */
+/** A pack in a new profile. Identify it either by UID or by registry, name and tag. Mirrors `v1PackManifestEntity`. */
 export interface ProfilePackOptions {
-  /** The layer that it fills. */
+  /** The profile layer that the pack provides, such as `os`, `k8s` or `cni`. */
   layer?: string | undefined;
-  /** The manifests. */
+  /** The Kubernetes manifests attached to the pack. */
   manifests?: Many<NewManifestOptions> | undefined;
-  /** The name, e.g. `kubernetes`. */
+  /** The name of the pack, such as `kubernetes`. */
   name: string;
-  /** The registry's uid. */
+  /** The UID of the registry. */
   registry_uid?: string | undefined;
-  /** The version's tag, which may move, e.g. `1.30.x`. */
+  /** The version tag, such as `1.30.x`. A tag can point to newer versions over time. */
   tag?: string | undefined;
-  /** Where it comes from. */
+  /** The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact. */
   kind?: PackType | undefined;
-  /** The uid in its registry. */
+  /** The UID of the pack in its registry. */
   pack_uid?: string | undefined;
-  /** The values, in YAML. By default those of the registry. */
+  /** The pack's values, as YAML. Default: the values from the registry. */
   values?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How many packs of a profile are past their time. Mirrors `v1ClusterProfilePackSummary`. */
+/** The number of deleted, deprecated and disabled packs in a profile. Mirrors `v1ClusterProfilePackSummary`. */
 export interface ProfilePacks {
-  /** Packs that were deleted from their registry. */
+  /** The number of packs that were deleted from their registry. */
   deleted: number;
-  /** Packs that are deprecated. */
+  /** The number of deprecated packs. */
   deprecated: number;
-  /** Packs that are disabled. */
+  /** The number of disabled packs. */
   disabled: number;
 }
 
 /**
- * A cluster profile as it is to be. Packs that are left out are removed; a published profile gets a draft. Mirrors
- * `v1ClusterProfileUpdateEntity`.
+ * The desired configuration of a cluster profile. Packs that you omit are removed. Updating a published profile
+ * creates a draft. Mirrors `v1ClusterProfileUpdateEntity`.
  */
 export interface UpdateClusterProfile {
-  /** Annotations, among them `description`. */
+  /** The annotations of the cluster profile. The `description` annotation holds its description. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the cluster profile. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the cluster profile. */
   name: string;
-  /** The packs, from the lowest layer upwards. */
+  /** The packs in the profile, ordered from the lowest layer to the highest. */
   packs?: Many<PackUpdateOptions> | undefined;
-  /** What it is for. */
+  /** The profile type, such as `cluster`, `infra` or `add-on`. */
   kind?: ProfileType | undefined;
-  /** The version, e.g. `1.2.0`. */
+  /** The version of the cluster profile, such as `1.2.0`. */
   version?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A variable of a profile. Mirrors `v1SpectroClusterVariable`. */
+/** The value of a profile variable on a cluster. Mirrors `v1SpectroClusterVariable`. */
 export interface Variable {
-  /** The name. */
+  /** The name of the variable. */
   name: string;
-  /** The value on this cluster. */
+  /** The value of the variable on this cluster. */
   value?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** One cluster profile, by its uid. */
+/** Operates on one cluster profile, identified by UID or as `name@version`. */
 export class ClusterProfileHandle extends Calls {
   /** The uid. */
   declare readonly uid: string;
 
   /**
-   * The profile with its packs.
+   * Gets the profile, including its packs.
    *
-   * Mirrors `GET /v1/clusterprofiles/{uid}`.
+   * Calls `GET /v1/clusterprofiles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -404,9 +404,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * The profile as lists show it.
+   * Gets a summary of the profile.
    *
-   * Mirrors `GET /v1/dashboard/clusterprofiles/{uid}`.
+   * Calls `GET /v1/dashboard/clusterprofiles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -415,9 +415,10 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Replaces the profile's packs and version; see `ClusterProfileHandle.publish`.
+   * Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available to
+   * clusters.
    *
-   * Mirrors `PUT /v1/clusterprofiles/{uid}`.
+   * Calls `PUT /v1/clusterprofiles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -426,9 +427,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Replaces name, labels, annotations and version.
+   * Replaces the profile's name, labels, annotations and version.
    *
-   * Mirrors `PATCH /v1/clusterprofiles/{uid}/metadata`.
+   * Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -437,9 +438,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Publishes the draft: clusters that use the profile are notified of an update.
+   * Publishes the profile's draft. Clusters that use the profile get an update notification.
    *
-   * Mirrors `PATCH /v1/clusterprofiles/{uid}/publish`.
+   * Calls `PATCH /v1/clusterprofiles/{uid}/publish`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -450,18 +451,18 @@ export class ClusterProfileHandle extends Calls {
   /**
    * Deletes the profile.
    *
-   * Mirrors `DELETE /v1/clusterprofiles/{uid}`.
+   * Calls `DELETE /v1/clusterprofiles/{uid}`.
    *
-   * @throws `STATE_CONFLICT` while clusters use it, and as any call.
+   * @throws `STATE_CONFLICT` if clusters still use the profile.
    */
   async delete(call?: CallOptions): Promise<void> {
     await this._value('ClusterProfileHandle.delete', {}, {}, call);
   }
 
   /**
-   * Makes a copy and returns its uid.
+   * Clones the profile and returns the UID of the copy.
    *
-   * Mirrors `POST /v1/clusterprofiles/{uid}/clone`.
+   * Calls `POST /v1/clusterprofiles/{uid}/clone`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -470,9 +471,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * The profile as a file, for `ClusterProfiles.importFile`. The server allows one in ten seconds.
+   * Exports the profile as a file for `ClusterProfiles.importFile`. Palette allows one export every 10 seconds.
    *
-   * Mirrors `GET /v1/clusterprofiles/{uid}/export`.
+   * Calls `GET /v1/clusterprofiles/{uid}/export`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -481,9 +482,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * The profile as an archive (`tar.gz`) of its packs. The server allows one in ten seconds.
+   * Downloads the profile's packs as a `tar.gz` archive. Palette allows one download every 10 seconds.
    *
-   * Mirrors `GET /v1/clusterprofiles/{uid}/spc/download`.
+   * Calls `GET /v1/clusterprofiles/{uid}/spc/download`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -492,9 +493,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * The packs with their values.
+   * Lists the profile's packs and their values.
    *
-   * Mirrors `GET /v1/clusterprofiles/{uid}/packs`.
+   * Calls `GET /v1/clusterprofiles/{uid}/packs`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -503,9 +504,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Adds a pack to the draft and returns its uid.
+   * Adds a pack to the draft and returns its UID.
    *
-   * Mirrors `POST /v1/clusterprofiles/{uid}/packs`.
+   * Calls `POST /v1/clusterprofiles/{uid}/packs`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -516,7 +517,7 @@ export class ClusterProfileHandle extends Calls {
   /**
    * Removes a pack from the draft.
    *
-   * Mirrors `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
+   * Calls `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -525,9 +526,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * The manifests of a pack.
+   * Lists the manifests that are attached to a pack.
    *
-   * Mirrors `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
+   * Calls `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -536,9 +537,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * The profile's variables.
+   * Lists the profile's variables.
    *
-   * Mirrors `GET /v1/clusterprofiles/{uid}/variables`.
+   * Calls `GET /v1/clusterprofiles/{uid}/variables`.
    *
    * @throws `NOT_FOUND` if there is no such profile variable.
    */
@@ -547,9 +548,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Makes these the profile's only variables.
+   * Replaces all of the profile's variables.
    *
-   * Mirrors `PUT /v1/clusterprofiles/{uid}/variables`.
+   * Calls `PUT /v1/clusterprofiles/{uid}/variables`.
    *
    * @throws `NOT_FOUND` if there is no such profile variable.
    */
@@ -558,9 +559,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Adds variables, or changes those that are there.
+   * Updates the profile's variables. Variables that do not exist yet are added.
    *
-   * Mirrors `PATCH /v1/clusterprofiles/{uid}/variables`.
+   * Calls `PATCH /v1/clusterprofiles/{uid}/variables`.
    *
    * @throws `NOT_FOUND` if there is no such profile variable.
    */
@@ -569,9 +570,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Removes variables by their names.
+   * Removes variables from the profile by name.
    *
-   * Mirrors `DELETE /v1/clusterprofiles/{uid}/variables`.
+   * Calls `DELETE /v1/clusterprofiles/{uid}/variables`.
    *
    * @throws `NOT_FOUND` if there is no such profile variable.
    */
@@ -580,23 +581,23 @@ export class ClusterProfileHandle extends Calls {
   }
 }
 
-/** Cluster profiles. */
+/** Lists, creates, imports and deletes cluster profiles. */
 export class ClusterProfiles extends Calls {
   /**
-   * The profiles, page by page.
+   * Lists the profiles that match the filter, one page at a time.
    *
-   * Mirrors `POST /v1/dashboard/clusterprofiles`.
+   * Calls `POST /v1/dashboard/clusterprofiles`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: ClusterProfileFilter & CallOptions, call?: CallOptions): Pages<ClusterProfileSummary> {
     return this._pages('ClusterProfiles.list', {}, () => definite(filter), call);
   }
 
   /**
-   * One profile with its packs, by its uid or its name with its version: `infra@1.0.0`.
+   * Gets a profile and its packs by UID, or by name and version such as `infra@1.0.0`.
    *
-   * Mirrors `GET /v1/clusterprofiles/{uid}`.
+   * Calls `GET /v1/clusterprofiles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
@@ -605,22 +606,22 @@ export class ClusterProfiles extends Calls {
   }
 
   /**
-   * The names and versions of all profiles, which is all that a look-up needs.
+   * Lists only the names, UIDs and versions of all profiles.
    *
-   * Mirrors `GET /v1/dashboard/clusterprofiles/metadata`.
+   * Calls `GET /v1/dashboard/clusterprofiles/metadata`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async names(call?: CallOptions): Promise<List<ProfileName>> {
     return this._list('ClusterProfiles.names', {}, {}, call);
   }
 
   /**
-   * Asks whether a new profile may have this name and version.
+   * Checks whether a name and version are available for a new profile.
    *
-   * Mirrors `GET /v1/clusterprofiles/validate/name`.
+   * Calls `GET /v1/clusterprofiles/validate/name`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   validateName(
     name: string | ({ name: string } & { version?: string | undefined } & CallOptions),
@@ -637,22 +638,22 @@ export class ClusterProfiles extends Calls {
   }
 
   /**
-   * Creates a profile and returns its uid. Clusters can have it once it is published.
+   * Creates a profile and returns its UID. Clusters can use the profile after it is published.
    *
-   * Mirrors `POST /v1/clusterprofiles`.
+   * Calls `POST /v1/clusterprofiles`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: ClusterProfileOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfiles.create', {}, options, call);
   }
 
   /**
-   * Creates a profile of what `ClusterProfileHandle.export` wrote, and returns its uid.
+   * Imports a profile from a file and returns its UID. Use `ClusterProfileHandle.export` to create the file.
    *
-   * Mirrors `POST /v1/clusterprofiles/import/file`.
+   * Calls `POST /v1/clusterprofiles/import/file`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async importFile(
     file: string | Uint8Array,
@@ -663,33 +664,34 @@ export class ClusterProfiles extends Calls {
   }
 
   /**
-   * Checks the content of an exported file and answers it as it would be imported.
+   * Validates an exported profile and returns it as it would be imported.
    *
-   * Mirrors `POST /v1/clusterprofiles/import/validate`.
+   * Calls `POST /v1/clusterprofiles/import/validate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async validateImport(profile: unknown, call?: CallOptions): Promise<unknown> {
     return this._value('ClusterProfiles.validate_import', { profile }, {}, call);
   }
 
   /**
-   * Deletes several profiles. Those that clusters use stay, and are named.
+   * Deletes several profiles. Profiles that clusters still use are kept and listed in the result.
    *
-   * Mirrors `DELETE /v1/clusterprofiles/bulk`.
+   * Calls `DELETE /v1/clusterprofiles/bulk`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async deleteMany(uids: Many<string | Pick<ClusterProfile, 'metadata'>>, call?: CallOptions): Promise<BulkDeletion> {
     return this._value('ClusterProfiles.delete_many', { uids }, {}, call);
   }
 
   /**
-   * The profile with exactly this name and, if given, this version; without one, any version of it.
+   * Finds a profile by exact name and, optionally, version. Without a version, returns any version of the profile.
    *
-   * A list shows one version of a profile and names the others, so that the version's own uid is taken from there.
+   * A list entry shows one version and references the others, so this call resolves the UID of the requested
+   * version.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see.
+   * @throws `NOT_FOUND` if your API key cannot see a cluster profile with this name.
    */
   find(
     name: string | ({ name: string } & { version?: string | undefined } & CallOptions),

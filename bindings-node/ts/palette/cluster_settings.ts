@@ -6,110 +6,116 @@ import type { Reference } from './metadata.js';
 import type { OsPatchPolicy } from './policy.js';
 
 /**
- * Whether Palette's own components on a cluster are updated by themselves. Mirrors
+ * Whether Palette's own components on a cluster are upgraded automatically. Mirrors
  * `v1ClusterUpgradeSettingsEntity.spectroComponents`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ComponentUpgrades = {
-  /** They stay as they are. */
+  /** Automatic upgrades are paused. */
   Locked: 'lock',
-  /** They are updated. */
+  /** Automatic upgrades are enabled. */
   Unlocked: 'unlock',
 } as const;
 export type ComponentUpgrades = (typeof ComponentUpgrades)[keyof typeof ComponentUpgrades];
 
-/** How a cluster is managed. Mirrors `v1ClusterConfig`. */
+/**
+ * The management settings of a cluster, such as OS patching, time zone and role bindings. Mirrors
+ * `v1ClusterConfig`.
+ */
 export interface ClusterConfig {
-  /** A free text about the cluster. */
+  /** Free-form text to store with the cluster. */
   meta_attribute: string;
-  /** Its role bindings. */
+  /** References to the cluster's role bindings. */
   rbacs: Reference[];
-  /** Its namespaces and role bindings. */
+  /** References to the cluster's namespaces and role bindings. */
   resources: ClusterResources | null;
-  /** How long a control-plane node may be unready before it is replaced, e.g. `10m`. */
+  /** How long a control plane node can be `NotReady` before it is replaced, such as `10m`. */
   control_plane_health_check_timeout: string;
-  /** Whether virtual clusters may run on it. */
+  /** The settings for hosting virtual clusters on this cluster. */
   host_cluster: HostClusterConfig | null;
-  /** Whether nodes of other clusters are lent to it. */
+  /** The settings for hybrid node pools, whose nodes are provided by other clusters. */
   hybrid: HybridConfig | null;
-  /** OpenShift or HyperShift. */
+  /** The OpenShift or HyperShift settings. */
   hyper_shift: HyperShift | null;
-  /** Whether Palette leaves it alone. */
+  /** Shows whether Palette's management of the cluster is paused. */
   lifecycle: LifecycleConfig | null;
-  /** When a node counts as failed. */
+  /** The machine health check settings, which decide when a node is unhealthy. */
   machine_health: MachineHealthConfig | null;
-  /** How its machines are kept up to date. */
+  /** The OS patching settings for the cluster's machines. */
   machine_management: MachineManagement | null;
-  /** The time zone, e.g. `Europe/Berlin`. */
+  /** The time zone, such as `Europe/Berlin`. */
   timezone: string;
-  /** Whether worker pools are updated at the same time. */
+  /** Whether worker pools are updated in parallel. */
   update_worker_pools_in_parallel: boolean;
 }
 
-/** Where a cluster stands. Mirrors `v1ClusterLocation`. */
+/** The geographic location of a cluster. Mirrors `v1ClusterLocation`. */
 export interface ClusterLocation {
-  /** The country's code. */
+  /** The country code. */
   country_code: string;
-  /** The country's name. */
+  /** The country name. */
   country_name: string;
-  /** The coordinates. */
+  /** The latitude and longitude. */
   coordinates: Coordinates | null;
-  /** The region's code. */
+  /** The region code. */
   region_code: string;
-  /** The region's name. */
+  /** The region name. */
   region_name: string;
 }
 
-/** Name, labels and annotations of a cluster. Mirrors `v1ObjectMetaInputEntity`. */
+/** The name, labels and annotations of a cluster. Mirrors `v1ObjectMetaInputEntity`. */
 export interface ClusterMetadataOptions {
-  /** All annotations, among them `description`. An empty map takes them away. */
+  /** The complete set of annotations, including `description`. An empty map removes all annotations. */
   annotations?: Record<string, string> | undefined;
-  /** All labels; the console shows them as tags. An empty map takes them away. */
+  /** The complete set of labels, which the Palette console shows as tags. An empty map removes all labels. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the cluster. */
   name: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The namespaces and role bindings of a cluster. Mirrors `v1ClusterResources`. */
 export interface ClusterResources {
-  /** The namespaces. */
+  /** References to the cluster's namespaces. */
   namespaces: Reference[];
-  /** The role bindings. */
+  /** References to the cluster's role bindings. */
   rbacs: Reference[];
 }
 
-/** How a cluster is managed. Mirrors `v1ClusterConfigEntity`. */
+/**
+ * The management settings of a cluster, such as OS patching, time zone and role bindings. Mirrors
+ * `v1ClusterConfigEntity`.
+ */
 export interface ClusterSettings {
-  /** A free text about the cluster. */
+  /** Free-form text to store with the cluster. */
   meta_attribute?: string | undefined;
-  /** How long a control-plane node may be unready before it is replaced, e.g. `10m`. */
+  /** How long a control plane node can be `NotReady` before it is replaced, such as `10m`. */
   control_plane_health_check_timeout?: string | undefined;
-  /** Whether virtual clusters may run on it. */
+  /** The settings for hosting virtual clusters on this cluster. */
   host_cluster?: HostClusterOptions | undefined;
-  /** OpenShift or HyperShift. */
+  /** The OpenShift or HyperShift settings. */
   hyper_shift?: HyperShiftOptions | undefined;
-  /** Whether Palette leaves it alone. */
+  /** Whether Palette's management of the cluster is paused. */
   pause?: boolean | undefined;
-  /** Where it stands. */
+  /** The geographic location of the cluster. */
   location?: Location | undefined;
-  /** When the nodes' operating system is patched. */
+  /** The OS patching schedule for the nodes. */
   os_patch_policy?: OsPatchPolicy | undefined;
-  /** Limits of namespaces. */
+  /** The resource quotas for namespaces. */
   namespaces?: Many<NamespaceOptions> | undefined;
-  /** The role bindings. */
+  /** The Kubernetes role bindings. */
   rbacs?: Many<RbacOptions> | undefined;
-  /** The time zone, e.g. `Europe/Berlin`. */
+  /** The time zone, such as `Europe/Berlin`. */
   timezone?: string | undefined;
-  /** Whether worker pools are updated at the same time. */
+  /** Whether worker pools are updated in parallel. */
   update_worker_pools_in_parallel?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Coordinates. Mirrors `v1GeolocationLatlong`. */
+/** A geographic position, as latitude and longitude. Mirrors `v1GeolocationLatlong`. */
 export interface Coordinates {
   /** The latitude, in degrees. */
   latitude: number;
@@ -117,110 +123,110 @@ export interface Coordinates {
   longitude: number;
 }
 
-/** Whether virtual clusters may run on a cluster. Mirrors `v1HostClusterConfig`. */
+/** The settings for hosting virtual clusters on a cluster. Mirrors `v1HostClusterConfig`. */
 export interface HostClusterConfig {
-  /** How they are reached. */
+  /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint: HostClusterEndpoint | null;
-  /** The cluster group. */
+  /** The cluster group that the cluster belongs to. */
   cluster_group: Reference | null;
-  /** The cluster that it runs on. */
+  /** The host cluster, if this is a virtual cluster. */
   host_cluster: Reference | null;
-  /** Whether they may. */
+  /** Whether the cluster can host virtual clusters. */
   is_host_cluster: boolean;
 }
 
-/** How virtual clusters are reached. Mirrors `v1HostClusterEndpoint`. */
+/** The endpoint that exposes virtual clusters. Mirrors `v1HostClusterEndpoint`. */
 export interface HostClusterEndpoint {
-  /** Where. */
+  /** The ingress or load balancer settings. */
   config: HostClusterEndpointConfig | null;
-  /** Through what. */
+  /** The endpoint type: ingress or load balancer. */
   kind: HostEndpointType | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: HostEndpointType | null;
 }
 
-/** Where virtual clusters are reached. Mirrors `v1HostClusterEndpointConfig`. */
+/** The ingress or load balancer settings that expose virtual clusters. Mirrors `v1HostClusterEndpointConfig`. */
 export interface HostClusterEndpointConfig {
-  /** The ingress. */
+  /** The ingress settings. */
   ingress: Ingress | null;
-  /** The load balancer. */
+  /** The load balancer settings. */
   load_balancer: LoadBalancer | null;
 }
 
-/** A cluster that lends nodes. Mirrors `v1HybridPoolClusterRef`. */
+/** A cluster that provides a hybrid node pool. Mirrors `v1HybridPoolClusterRef`. */
 export interface HybridCluster {
-  /** The cloud, e.g. `maas` or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: string;
-  /** The uid. */
+  /** The UID of the cluster. */
   uid: string;
 }
 
-/** Whether nodes of other clusters are lent to a cluster. Mirrors `v1HybridClusterConfig`. */
+/** The settings for hybrid node pools, whose nodes are provided by other clusters. Mirrors `v1HybridClusterConfig`. */
 export interface HybridConfig {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** Whether they are. */
+  /** Whether hybrid node pools are enabled. */
   is_enabled: boolean;
-  /** The clusters that lend it nodes. */
+  /** The clusters that provide the hybrid node pools. */
   hybrid_machine_pool_cluster_refs: HybridCluster[];
 }
 
-/** OpenShift or HyperShift. Mirrors `v1HyperShiftConfig`. */
+/** The OpenShift or HyperShift settings of a cluster. Mirrors `v1HyperShiftConfig`. */
 export interface HyperShift {
-  /** The part. */
+  /** The cluster's role: a HyperShift host or a hosted OpenShift cluster. */
   deployment_type: DeploymentType | null;
-  /** The cluster that hosts the control plane. */
+  /** The UID of the cluster that hosts the control plane. */
   host_cluster_uid: string;
 }
 
-/** An ingress. Mirrors `v1IngressConfig`. */
+/** An ingress that exposes virtual clusters. Mirrors `v1IngressConfig`. */
 export interface Ingress {
-  /** The host. */
+  /** The ingress hostname. */
   host: string;
-  /** The port. */
+  /** The ingress port. */
   port: number;
 }
 
-/** Whether Palette leaves a cluster alone. Mirrors `v1LifecycleConfig`. */
+/** The pause setting of a cluster. Mirrors `v1LifecycleConfig`. */
 export interface LifecycleConfig {
-  /** Whether it does. */
+  /** Whether Palette's management of the cluster is paused. */
   is_paused: boolean;
 }
 
-/** A load balancer. Mirrors `v1LoadBalancerConfig`. */
+/** A load balancer that exposes virtual clusters. Mirrors `v1LoadBalancerConfig`. */
 export interface LoadBalancer {
-  /** The external addresses. */
+  /** The external IP addresses of the load balancer. */
   external_ips: string[];
-  /** The traffic policy. */
+  /** The external traffic policy of the load balancer. */
   external_traffic_policy: string;
-  /** The networks (CIDR) that may reach it. */
+  /** The source CIDRs that are allowed to reach the load balancer. */
   source_ranges: string[];
 }
 
-/** When a node counts as failed. Mirrors `v1MachineHealthCheckConfig`. */
+/** The machine health check settings, which decide when a node is unhealthy. Mirrors `v1MachineHealthCheckConfig`. */
 export interface MachineHealthConfig {
-  /** How many nodes may be unhealthy before none is replaced any more, e.g. `40%`. */
+  /** Maximum number or percentage of unhealthy nodes, such as `40%`. Above this limit, no nodes are replaced. */
   max_unhealthy: string;
-  /** How long a node's network may take, e.g. `10m`. */
+  /** How long a node's network can be unavailable before the node is unhealthy, such as `10m`. */
   network_ready_timeout: string;
-  /** How long a node may be unready, e.g. `10m`. */
+  /** How long a node can be `NotReady` before it is unhealthy, such as `10m`. */
   node_ready_timeout: string;
 }
 
-/** How machines are kept up to date. Mirrors `v1MachineManagementConfig`. */
+/** The OS patching settings for a cluster's machines. Mirrors `v1MachineManagementConfig`. */
 export interface MachineManagement {
-  /** When the nodes' operating system is patched. */
+  /** The OS patching schedule for the nodes. */
   os_patch_config: OsPatchConfig | null;
 }
 
-/** When the nodes' operating system is patched. Mirrors `v1OsPatchConfig`. */
+/** The OS patching schedule for the nodes. Mirrors `v1OsPatchConfig`. */
 export interface OsPatchConfig {
-  /** Once, after this time. */
+  /** The time after which to run a one-time patch. */
   once_after: string | null;
-  /** When a node first boots. */
+  /** Whether to patch a node when it first boots. */
   on_boot: boolean;
-  /** Whether nodes boot again if a patch asks for it. */
+  /** Whether to reboot a node if a patch requires it. */
   reboot_if_required: boolean;
-  /** When, in cron's syntax. */
+  /** The schedule, as a cron expression. */
   schedule: string;
 }

@@ -7,201 +7,199 @@ import type { MaintenancePolicy } from './maintenance_policy.js';
 import type { Metadata, Reference } from './metadata.js';
 
 /**
- * How a variable of a template gets its value. Mirrors `v1ClusterTemplateVariable.assignStrategy`.
+ * Whether a template variable has one shared value or a value per cluster. Mirrors
+ * `v1ClusterTemplateVariable.assignStrategy`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const AssignStrategy = {
-  /** One value holds for all clusters. */
+  /** All clusters share one value. */
   All: 'all',
-  /** Each cluster has its own. */
+  /** Each cluster has its own value. */
   Cluster: 'cluster',
 } as const;
 export type AssignStrategy = (typeof AssignStrategy)[keyof typeof AssignStrategy];
 
 /**
- * A kind of cloud. Mirrors `v1CloudType`.
+ * A cloud type that Palette supports. Mirrors `v1CloudType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const Cloud = {
-  /** Any of them. */
+  /** Any cloud type. */
   All: 'all',
-  /** AWS. */
+  /** Amazon Web Services. */
   Aws: 'aws',
-  /** Azure. */
+  /** Microsoft Azure. */
   Azure: 'azure',
   /** Google Cloud. */
   Gcp: 'gcp',
   /** VMware vSphere. */
   VSphere: 'vsphere',
-  /** MAAS. */
+  /** Canonical MAAS. */
   Maas: 'maas',
-  /** Virtual clusters. */
+  /** Virtual clusters, which run inside a host cluster. */
   Nested: 'nested',
-  /** Machines without a cloud. */
+  /** Bare-metal machines without a cloud provider. */
   BareMetal: 'baremetal',
-  /** Kubernetes by AWS. */
+  /** Amazon Elastic Kubernetes Service (EKS). */
   Eks: 'eks',
-  /** Kubernetes by Azure. */
+  /** Azure Kubernetes Service (AKS). */
   Aks: 'aks',
-  /** Kubernetes by Google Cloud. */
+  /** Google Kubernetes Engine (GKE). */
   Gke: 'gke',
-  /** Edge. */
+  /** Palette Edge hosts. */
   Edge: 'edge',
-  /** Edge, with Palette's own agent. */
+  /** Edge hosts that run Palette's own agent. */
   EdgeNative: 'edge-native',
   /** Apache CloudStack. */
   CloudStack: 'apache-cloudstack',
-  /** Any other. */
+  /** Any other cloud. */
   Generic: 'generic',
 } as const;
 export type Cloud = (typeof Cloud)[keyof typeof Cloud];
 
-/** A cluster template. Mirrors `v1ClusterTemplate`. */
+/** A cluster template: profiles and policies that are shared by many clusters. Mirrors `v1ClusterTemplate`. */
 export interface ClusterTemplate {
-  /** Name and uid. */
+  /** The cluster template's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster template. */
   spec: ClusterTemplateSpec;
-  /** How it is. */
+  /** The current status of the cluster template. */
   status: ClusterTemplateStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which templates to list. Mirrors `v1ClusterTemplatesFilterSpec`. */
+/** A filter for listing cluster templates. Mirrors `v1ClusterTemplatesFilterSpec`. */
 export interface ClusterTemplateFilter {
-  /** Exactly this name. */
+  /** Only results with exactly this name. */
   name?: string;
-  /** A part of the name. */
+  /** Only results whose name contains this text. */
   name_contains?: string;
-  /** The clouds, e.g. `maas`. */
+  /** Only results for these cloud types, such as `maas`. */
   clouds?: Many<Cloud>;
-  /** With this policy. */
+  /** Only templates that use the policy with this UID. */
   policy_uid?: string;
-  /** Of this project. */
+  /** Only templates in the project with this UID. */
   project_uid?: string;
-  /** With one of these tags. */
+  /** Only results that have one of these tags. */
   tags?: Many<string>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A cluster template as it is to be. Mirrors `v1ClusterTemplateEntity`. */
+/** The desired configuration of a cluster template. Mirrors `v1ClusterTemplateEntity`. */
 export interface ClusterTemplateOptions {
-  /** Annotations. */
+  /** The annotations of the cluster template. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the cluster template. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the cluster template. */
   name: string;
-  /** The cloud, e.g. `maas`. */
+  /** The cloud type, such as `maas`. */
   cloud_type?: string | undefined;
-  /** The maintenance policies. */
+  /** The maintenance policies to attach to the template. */
   policies?: Many<TemplatePolicyOptions> | undefined;
-  /** The profiles. */
+  /** The cluster profiles in the template. */
   profiles?: Many<TemplateProfileOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a cluster template consists of. Mirrors `v1ClusterTemplateSpec`. */
+/** The specification of a cluster template. Mirrors `v1ClusterTemplateSpec`. */
 export interface ClusterTemplateSpec {
-  /** The cloud, e.g. `maas` or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: string;
-  /** The clusters that follow it, by uid. */
+  /** The clusters that use the template, keyed by UID. */
   clusters: Record<string, TemplateCluster>;
-  /** The policies. */
+  /** The policies that are attached to the template. */
   policies: TemplatePolicy[];
-  /** The profiles. */
+  /** The cluster profiles in the template. */
   profiles: TemplateProfile[];
 }
 
-/** How far the clusters follow a template. Mirrors `v1ClusterTemplateStatus`. */
+/** The rollout status of a cluster template. Mirrors `v1ClusterTemplateStatus`. */
 export interface ClusterTemplateStatus {
-  /** The clusters by what was done. */
+  /** The template's clusters, grouped by rollout state. */
   cluster_status_counts: TemplateProgress | null;
-  /** Whether all variables have values. */
+  /** The number of variables with and without a value. */
   cluster_variables: TemplateVariables | null;
-  /** When maintenance is next. */
+  /** The next maintenance window. */
   maintenance: TemplateMaintenance | null;
-  /** Where it is: `Pending`, `Applied`, `Failed` or `PartiallyApplied`. */
+  /** The rollout state: `Pending`, `Applied`, `Failed` or `PartiallyApplied`. */
   state: string;
 }
 
-/** A cluster template in a list. Mirrors `v1ClusterTemplateSummary`. */
+/** A summary of a cluster template, as returned by list calls. Mirrors `v1ClusterTemplateSummary`. */
 export interface ClusterTemplateSummary {
-  /** Name and uid. */
+  /** The cluster template's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the cluster template. */
   spec: ClusterTemplateSummarySpec;
-  /** How it is. */
+  /** The current status of the cluster template. */
   status: ClusterTemplateSummaryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a listed template consists of. Mirrors `v1ClusterTemplateSummarySpec`. */
+/** The specification in a cluster template summary. Mirrors `v1ClusterTemplateSummarySpec`. */
 export interface ClusterTemplateSummarySpec {
-  /** The cloud, e.g. `maas` or `all`. */
+  /** The cloud type, such as `maas` or `all`. */
   cloud_type: Cloud | null;
-  /** The clusters. */
+  /** The clusters that use the template. */
   clusters: TemplateClusterName[];
 }
 
-/** How far the clusters follow a listed template. Mirrors `v1ClusterTemplateSummaryStatus`. */
+/** The rollout state and clusters in a template summary. Mirrors `v1ClusterTemplateSummaryStatus`. */
 export interface ClusterTemplateSummaryStatus {
-  /** The clusters that use it. */
+  /** The clusters that use the cluster template. */
   in_use_clusters: Reference[];
-  /** Where it is; a free word. */
+  /** The state of the cluster template, as a free-form string from Palette. */
   state: string;
 }
 
-/**
- * Values that clusters have of their own for one profile's variables. Mirrors
- * `v1ClusterTemplateProfileVariablesGroup`.
- */
+/** The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`. */
 export interface ProfileClusterValues {
-  /** The profile's uid. */
+  /** The UID of the profile. */
   uid: string | Pick<ClusterProfile, 'metadata'>;
-  /** The variables. */
+  /** The variables of the profile. */
   variables?: Many<VariableClusterValues> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A cluster that follows a template. Mirrors `v1ClusterTemplateSpcRef`. */
+/** A cluster that uses a cluster template. Mirrors `v1ClusterTemplateSpcRef`. */
 export interface TemplateCluster {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** The name. */
+  /** The name of the cluster. */
   name: string;
 }
 
-/** A cluster that follows a listed template. Mirrors `v1ClusterTemplateSpectroClusterMeta`. */
+/** The name and UID of a cluster that uses a template. Mirrors `v1ClusterTemplateSpectroClusterMeta`. */
 export interface TemplateClusterName {
-  /** The name. */
+  /** The name of the cluster. */
   name: string;
-  /** The project's uid. */
+  /** The UID of the project. */
   project_uid: string;
-  /** The uid. */
+  /** The UID of the cluster. */
   uid: string;
 }
 
 /** The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`. */
 export interface TemplateClusterValue {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   uid: string;
-  /** The value. */
+  /** The value of the variable. */
   value: string;
 }
 
-/** When the clusters of a template are next changed. Mirrors `v1ClusterTemplateMaintenanceStatus`. */
+/** The next maintenance window of a cluster template. Mirrors `v1ClusterTemplateMaintenanceStatus`. */
 export interface TemplateMaintenance {
   /** When the next maintenance window ends. */
   next_window_end_time: string | null;
@@ -209,157 +207,157 @@ export interface TemplateMaintenance {
   next_window_start_time: string | null;
 }
 
-/** Name, labels and annotations of a template. Mirrors `v1ObjectMetaInputEntitySchema`. */
+/** The name, labels and annotations of a cluster template. Mirrors `v1ObjectMetaInputEntitySchema`. */
 export interface TemplateMetadataOptions {
-  /** Annotations. */
+  /** The annotations of the cluster template. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the cluster template. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the cluster template. */
   name: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The maintenance policies of a template. Mirrors `v1ClusterTemplatePoliciesUpdateEntity`. */
 export interface TemplatePoliciesOptions {
-  /** The policies; none removes all. */
+  /** The complete list of policies. An empty list removes all policies. */
   policies?: Many<TemplatePolicyOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A policy of a template. Mirrors `v1PolicyRef`. */
+/** A reference to a policy that is attached to a cluster template. Mirrors `v1PolicyRef`. */
 export interface TemplatePolicy {
-  /** The kind of resource. */
+  /** The kind of policy, such as `maintenance`. */
   kind: string;
-  /** The uid. */
+  /** The UID of the policy. */
   uid: string;
 }
 
-/** A policy of a template. Mirrors `v1PolicyRef`. */
+/** A reference to a policy to attach to a cluster template. Mirrors `v1PolicyRef`. */
 export interface TemplatePolicyOptions {
-  /** The kind: `maintenance`. */
+  /** The kind of policy: `maintenance`. */
   kind?: string | undefined;
-  /** The policy's uid. */
+  /** The UID of the policy. */
   uid: string | Pick<MaintenancePolicy, 'metadata'>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A profile of a template. Mirrors `v1ClusterTemplateProfile`. */
+/** A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`. */
 export interface TemplateProfile {
-  /** The uid. */
+  /** The UID of the profile. */
   uid: string;
-  /** The variables. */
+  /** The variables of the profile. */
   variables: TemplateVariable[];
 }
 
-/** A profile of a template. Mirrors `v1ClusterTemplateProfile`. */
+/** A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`. */
 export interface TemplateProfileOptions {
-  /** The profile's uid. */
+  /** The UID of the profile. */
   uid: string | Pick<ClusterProfile, 'metadata'>;
-  /** The variables. */
+  /** The variables of the profile. */
   variables?: Many<TemplateVariableOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The profiles of a template. Mirrors `v1ClusterTemplateProfilesUpdateEntity`. */
 export interface TemplateProfilesOptions {
-  /** The profiles; none removes all. */
+  /** The complete list of profiles. An empty list removes all profiles. */
   profiles?: Many<TemplateProfileOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How far the clusters follow a template. Mirrors `v1ClusterReconcileStatusCounts`. */
+/** The rollout progress of a cluster template. Mirrors `v1ClusterReconcileStatusCounts`. */
 export interface TemplateProgress {
-  /** The clusters by what was done. */
+  /** The template's clusters, grouped by rollout state. */
   clusters: TemplateProgressClusters | null;
 }
 
-/** The uids of the clusters by what was done. Mirrors `v1ClusterReconcileStatusCounts.clusters`. */
+/** The UIDs of a template's clusters, grouped by rollout state. Mirrors `v1ClusterReconcileStatusCounts.clusters`. */
 export interface TemplateProgressClusters {
-  /** Where it is done. */
+  /** The UIDs of the clusters that the template has been applied to. */
   applied: string[];
-  /** Where it failed. */
+  /** The UIDs of the clusters where applying the template failed. */
   failed: string[];
-  /** Where it is to be done. */
+  /** The UIDs of the clusters that the template has not been applied to yet. */
   pending: string[];
 }
 
 /** The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`. */
 export interface TemplateValueOptions {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   uid: string | Pick<Cluster, 'metadata'>;
-  /** The value. */
+  /** The value of the variable. */
   value: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A variable of a template's profile. Mirrors `v1ClusterTemplateVariable`. */
+/** A profile variable in a cluster template. Mirrors `v1ClusterTemplateVariable`. */
 export interface TemplateVariable {
-  /** Whether one value holds for all clusters, or each has its own. */
+  /** Whether all clusters share one value or each cluster has its own. */
   assign_strategy: AssignStrategy | null;
-  /** The value of each cluster. */
+  /** The value for each cluster. */
   clusters: TemplateClusterValue[];
-  /** The name. */
+  /** The name of the variable. */
   name: string;
-  /** The value. */
+  /** The value of the variable. */
   value: string;
 }
 
-/** A variable of a template's profile. Mirrors `v1ClusterTemplateVariable`. */
+/** A profile variable in a cluster template. Mirrors `v1ClusterTemplateVariable`. */
 export interface TemplateVariableOptions {
-  /** Whether one value holds for all clusters, or each has its own. */
+  /** Whether all clusters share one value or each cluster has its own. */
   assign_strategy?: AssignStrategy | undefined;
-  /** The value of each cluster. */
+  /** The value for each cluster. */
   clusters?: Many<TemplateValueOptions> | undefined;
-  /** The name. */
+  /** The name of the variable. */
   name: string;
-  /** The value. */
+  /** The value of the variable. */
   value?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Whether the variables of a template have values. Mirrors `v1ClusterVariableStatus`. */
+/** The number of template variables with and without a value. Mirrors `v1ClusterVariableStatus`. */
 export interface TemplateVariables {
-  /** How many have one. */
+  /** The number of variables that have a value. */
   resolved: number;
-  /** How many have none. */
+  /** The number of variables that have no value. */
   unresolved: number;
 }
 
-/** Values that clusters have of their own for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`. */
+/** The per-cluster values for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`. */
 export interface VariableClusterValues {
-  /** The value of each cluster. */
+  /** The value for each cluster. */
   clusters?: Many<TemplateValueOptions> | undefined;
-  /** The name. */
+  /** The name of the variable. */
   name: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Cluster templates. */
+/** Manages cluster templates. */
 export class ClusterTemplates extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the cluster templates, one page at a time.
    *
-   * Mirrors `POST /v1/dashboard/clusterTemplates`.
+   * Calls `POST /v1/dashboard/clusterTemplates`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: ClusterTemplateFilter & CallOptions, call?: CallOptions): Pages<ClusterTemplateSummary> {
     return this._pages('ClusterTemplates.list', {}, () => definite(filter), call);
   }
 
   /**
-   * One template.
+   * Gets a cluster template.
    *
-   * Mirrors `GET /v1/clusterTemplates/{uid}`.
+   * Calls `GET /v1/clusterTemplates/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
@@ -368,11 +366,11 @@ export class ClusterTemplates extends Calls {
   }
 
   /**
-   * Creates a template and returns its uid.
+   * Creates a cluster template and returns its UID.
    *
-   * Mirrors `POST /v1/clusterTemplates`.
+   * Calls `POST /v1/clusterTemplates`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: ClusterTemplateOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterTemplates.create', {}, options, call);
@@ -381,7 +379,7 @@ export class ClusterTemplates extends Calls {
   /**
    * Replaces a template's name, labels and annotations.
    *
-   * Mirrors `PATCH /v1/clusterTemplates/{uid}/metadata`.
+   * Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
@@ -396,7 +394,7 @@ export class ClusterTemplates extends Calls {
   /**
    * Replaces a template's maintenance policies.
    *
-   * Mirrors `PATCH /v1/clusterTemplates/{uid}/policies`.
+   * Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
@@ -409,9 +407,9 @@ export class ClusterTemplates extends Calls {
   }
 
   /**
-   * Replaces a template's profiles; see `ClusterTemplates.upgrade`.
+   * Replaces a template's profiles. Use `ClusterTemplates.upgrade` to roll out the change immediately.
    *
-   * Mirrors `PUT /v1/clusterTemplates/{uid}/profiles`.
+   * Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
@@ -424,9 +422,9 @@ export class ClusterTemplates extends Calls {
   }
 
   /**
-   * Changes the values that clusters have of their own.
+   * Updates the per-cluster values of a template's variables.
    *
-   * Mirrors `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
+   * Calls `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
@@ -435,9 +433,9 @@ export class ClusterTemplates extends Calls {
   }
 
   /**
-   * Has clusters follow the template as it is now, without waiting for their maintenance window.
+   * Rolls out the current template to clusters without waiting for their maintenance window.
    *
-   * Mirrors `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
+   * Calls `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
@@ -450,9 +448,9 @@ export class ClusterTemplates extends Calls {
   }
 
   /**
-   * Deletes a template. Its clusters stay as they are.
+   * Deletes a cluster template. Its clusters are not changed.
    *
-   * Mirrors `DELETE /v1/clusterTemplates/{uid}`.
+   * Calls `DELETE /v1/clusterTemplates/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */

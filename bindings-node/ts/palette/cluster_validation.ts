@@ -1,11 +1,11 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** Something for which a cluster would not be created. */
+/** A problem that prevents a cluster from being created. */
 export interface ClusterProblem {
-  /** The node pool or the pack that it is about. */
+  /** The node pool or pack that has the problem. */
   subject: string;
-  /** One word. */
+  /** A short machine-readable code for the problem. */
   code: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
 }

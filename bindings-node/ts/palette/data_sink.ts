@@ -5,9 +5,9 @@ import type { AwsAccount, AwsCredentials } from './aws.js';
 import type { Metadata } from './metadata.js';
 
 /**
- * What an audit log goes to. Mirrors `v1DataSinkableSpec.type`.
+ * The type of an audit log destination. Mirrors `v1DataSinkableSpec.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const AuditSinkType = {
   /** AWS CloudWatch. */
@@ -15,95 +15,95 @@ export const AuditSinkType = {
 } as const;
 export type AuditSinkType = (typeof AuditSinkType)[keyof typeof AuditSinkType];
 
-/** A place for the audit log. Mirrors `v1DataSinkableSpec`. */
+/** One destination for the audit log. Mirrors `v1DataSinkableSpec`. */
 export interface AuditSink {
-  /** The log in AWS CloudWatch. */
+  /** The AWS CloudWatch log that receives the audit log. */
   cloud_watch: CloudWatch | null;
-  /** What it is. */
+  /** The type of the destination. */
   kind: AuditSinkType | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: AuditSinkType | null;
 }
 
-/** A log in AWS CloudWatch. Mirrors `v1CloudWatch`. */
+/** An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`. */
 export interface CloudWatch {
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials: AwsAccount | null;
-  /** The log group. */
+  /** The CloudWatch log group. */
   group: string;
-  /** The region. */
+  /** The AWS region. */
   region: string;
-  /** The log stream. */
+  /** The CloudWatch log stream. */
   stream: string;
 }
 
-/** A log in AWS CloudWatch. Mirrors `v1CloudWatch`. */
+/** An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`. */
 export interface CloudWatchOptions {
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials: AwsCredentials;
-  /** The log group. */
+  /** The CloudWatch log group. */
   group: string;
-  /** The region. */
+  /** The AWS region. */
   region: string;
-  /** The log stream. */
+  /** The CloudWatch log stream. */
   stream?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where the audit log goes. Mirrors `v1DataSinkConfig`. */
+/** A data sink: the destination that the tenant's audit log is exported to. Mirrors `v1DataSinkConfig`. */
 export interface DataSink {
-  /** Name and uid. */
+  /** The data sink's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the data sink. */
   spec: DataSinkSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Where the audit log is to go. Mirrors `v1DataSinkConfig`. */
+/** The desired configuration of the audit log's data sink. Mirrors `v1DataSinkConfig`. */
 export interface DataSinkOptions {
-  /** The name. */
+  /** The name of the data sink. */
   name: string;
-  /** The log in AWS CloudWatch. */
+  /** The AWS CloudWatch log that receives the audit log. */
   cloud_watch: CloudWatchOptions;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where the audit log goes. Mirrors `v1DataSinkSpec`. */
+/** The audit log destinations of a data sink. Mirrors `v1DataSinkSpec`. */
 export interface DataSinkSpec {
-  /** The sinks. */
+  /** The destinations of the audit log. */
   sinks: AuditSink[];
 }
 
-/** The tenant's audit log in AWS CloudWatch, by the uid that `Client.whoami` tells. */
+/** Manages the export of the tenant's audit log to AWS CloudWatch. Get the tenant UID from `Client.whoami`. */
 export class DataSinks extends Calls {
   /** The tenant uid. */
   declare readonly tenant_uid: string;
 
-  /** The same as `tenant_uid`. */
+  /** Alias of `tenant_uid`. */
   get tenantUid(): string {
     return this.tenant_uid;
   }
 
   /**
-   * Where the audit log goes.
+   * Gets the data sink that the audit log is exported to.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
+   * Calls `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
    *
-   * @throws `NOT_FOUND` if it goes nowhere.
+   * @throws `NOT_FOUND` if no data sink is configured.
    */
   async get(call?: CallOptions): Promise<DataSink> {
     return this._value('DataSinks.get', {}, {}, call);
   }
 
   /**
-   * Sends the audit log somewhere and returns the sink's uid.
+   * Creates a data sink for the audit log and returns its UID.
    *
-   * Mirrors `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
+   * Calls `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
    *
    * @throws `NOT_FOUND` if there is no such data sink.
    */
@@ -112,9 +112,9 @@ export class DataSinks extends Calls {
   }
 
   /**
-   * Replaces where the audit log goes.
+   * Replaces the settings of the audit log's data sink.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
+   * Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
    *
    * @throws `NOT_FOUND` if there is no such data sink.
    */
@@ -123,9 +123,9 @@ export class DataSinks extends Calls {
   }
 
   /**
-   * Sends the audit log nowhere.
+   * Deletes the data sink, which stops the export of the audit log.
    *
-   * Mirrors `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
+   * Calls `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
    *
    * @throws `NOT_FOUND` if there is no such data sink.
    */

@@ -1,27 +1,27 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** What the virtual clusters of a user may use. Mirrors `v1DeveloperCredit`. */
+/** The resource quota for each user's virtual clusters. Mirrors `v1DeveloperCredit`. */
 export interface DeveloperCredit {
-  /** CPU cores. */
+  /** Maximum number of CPU cores. */
   cpu: number;
-  /** Memory, in GiB. */
+  /** Maximum memory, in GiB. */
   memory_gib: number;
-  /** Storage, in GiB. */
+  /** Maximum storage, in GiB. */
   storage_gib: number;
-  /** How many virtual clusters there may be. */
+  /** Maximum number of virtual clusters. */
   virtual_clusters_limit: number;
 }
 
-/** What the virtual clusters of a user may use. Mirrors `v1DeveloperCredit`. */
+/** The resource quota for each user's virtual clusters. Mirrors `v1DeveloperCredit`. */
 export interface DeveloperCreditOptions {
-  /** CPU cores. */
+  /** Maximum number of CPU cores. */
   cpu: number;
-  /** Memory, in GiB. */
+  /** Maximum memory, in GiB. */
   memory_gib: number;
-  /** Storage, in GiB. */
+  /** Maximum storage, in GiB. */
   storage_gib: number;
-  /** How many virtual clusters there may be. */
+  /** Maximum number of virtual clusters. */
   virtual_clusters_limit: number;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

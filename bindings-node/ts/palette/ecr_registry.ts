@@ -6,128 +6,128 @@ import type { Metadata } from './metadata.js';
 import type { OciContent, OciRegistryStatus } from './oci_registry.js';
 import type { RegistrySync, RegistryTls } from './registry.js';
 
-/** An OCI registry of AWS (ECR). Mirrors `v1EcrRegistry`. */
+/** An OCI registry in Amazon Elastic Container Registry (ECR). Mirrors `v1EcrRegistry`. */
 export interface EcrRegistry {
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The ECR registry's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the ECR registry. */
   spec: EcrRegistrySpec;
-  /** How it is. */
+  /** The current status of the ECR registry. */
   status: OciRegistryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** An OCI registry of AWS (ECR) to try. Mirrors `v1EcrRegistrySpec`. */
+/** The ECR registry settings to validate. Mirrors `v1EcrRegistrySpec`. */
 export interface EcrRegistryCheck {
-  /** The path of the content below the base path. */
+  /** The path of the registry's content, relative to the base path. */
   base_content_path?: string | undefined;
-  /** Whether it holds the manifest of Palette's own packs. */
+  /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest?: boolean | undefined;
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials?: AwsCredentials | undefined;
-  /** The region. */
+  /** The default AWS region. */
   default_region?: string | undefined;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private?: boolean | undefined;
-  /** Whether its packs are read in advance. */
+  /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported?: boolean | undefined;
-  /** What it holds. */
+  /** The type of content in the registry: Helm charts, packs or Zarf packages. */
   provider_type?: OciContent | undefined;
-  /** Whom it belongs to. */
+  /** The scope that owns the ECR registry, such as `project`, `tenant` or `system`. */
   scope?: string | undefined;
-  /** The certificate authority, in PEM. */
+  /** The PEM-encoded CA certificate. */
   ca?: string | undefined;
-  /** The client's certificate, in PEM. */
+  /** The PEM-encoded client certificate. */
   certificate?: string | undefined;
-  /** Whether the connection is secured with what follows. */
+  /** Whether the custom TLS settings are enabled. */
   tls?: boolean | undefined;
-  /** Whether the server's certificate is not checked. */
+  /** Whether to skip verification of the server's TLS certificate. */
   insecure_skip_verify?: boolean | undefined;
-  /** The client's key, in PEM. */
+  /** The PEM-encoded client private key. */
   key?: string | Secret | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An OCI registry of AWS (ECR) as it is to be. Mirrors `v1EcrRegistry`. */
+/** The desired configuration of an ECR registry. Mirrors `v1EcrRegistry`. */
 export interface EcrRegistryOptions {
-  /** Annotations. */
+  /** The annotations of the ECR registry. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the ECR registry. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the ECR registry. */
   name: string;
-  /** The path of the content below the base path. */
+  /** The path of the registry's content, relative to the base path. */
   base_content_path?: string | undefined;
-  /** Whether it holds the manifest of Palette's own packs. */
+  /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest?: boolean | undefined;
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials?: AwsCredentials | undefined;
-  /** The region. */
+  /** The default AWS region. */
   default_region?: string | undefined;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private?: boolean | undefined;
-  /** Whether its packs are read in advance. */
+  /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported?: boolean | undefined;
-  /** What it holds. */
+  /** The type of content in the registry: Helm charts, packs or Zarf packages. */
   provider_type?: OciContent | undefined;
-  /** Whom it belongs to. */
+  /** The scope that owns the ECR registry, such as `project`, `tenant` or `system`. */
   scope?: string | undefined;
-  /** The certificate authority, in PEM. */
+  /** The PEM-encoded CA certificate. */
   ca?: string | undefined;
-  /** The client's certificate, in PEM. */
+  /** The PEM-encoded client certificate. */
   certificate?: string | undefined;
-  /** Whether the connection is secured with what follows. */
+  /** Whether the custom TLS settings are enabled. */
   tls?: boolean | undefined;
-  /** Whether the server's certificate is not checked. */
+  /** Whether to skip verification of the server's TLS certificate. */
   insecure_skip_verify?: boolean | undefined;
-  /** The client's key, in PEM. */
+  /** The PEM-encoded client private key. */
   key?: string | Secret | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where such a registry is. Mirrors `v1EcrRegistrySpec`. */
+/** The endpoint and credentials of an ECR registry. Mirrors `v1EcrRegistrySpec`. */
 export interface EcrRegistrySpec {
-  /** The path of the content below the base path. */
+  /** The path of the registry's content, relative to the base path. */
   base_content_path: string;
-  /** Whether it holds the manifest of Palette's own packs. */
+  /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest: boolean;
-  /** The credentials. */
+  /** The AWS credentials. */
   credentials: AwsAccount | null;
-  /** The region. */
+  /** The default AWS region. */
   default_region: string;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private: boolean;
-  /** Whether its packs are read in advance. */
+  /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported: boolean;
-  /** What it holds. */
+  /** The type of content in the registry: Helm charts, packs or Zarf packages. */
   provider_type: OciContent | null;
-  /** The registry's uid. */
+  /** The UID of the registry. */
   registry_uid: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the ECR registry, such as `project`, `tenant` or `system`. */
   scope: string;
-  /** How the connection is secured. */
+  /** The TLS settings for the connection. */
   tls: RegistryTls | null;
 }
 
-/** OCI registries of AWS (ECR). */
+/** Manages OCI registries in Amazon ECR. */
 export class EcrRegistries extends Calls {
   /**
-   * One registry.
+   * Gets an ECR registry.
    *
-   * Mirrors `GET /v1/registries/oci/{uid}/ecr`.
+   * Calls `GET /v1/registries/oci/{uid}/ecr`.
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
@@ -136,22 +136,22 @@ export class EcrRegistries extends Calls {
   }
 
   /**
-   * Has the server try a registry. Nothing is stored.
+   * Validates a registry's endpoint and credentials without saving them.
    *
-   * Mirrors `POST /v1/registries/oci/ecr/validate`.
+   * Calls `POST /v1/registries/oci/ecr/validate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async validate(registry: EcrRegistryCheck & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('EcrRegistries.validate', {}, registry, call);
   }
 
   /**
-   * Adds a registry and returns its uid.
+   * Adds a registry and returns its UID.
    *
-   * Mirrors `POST /v1/registries/oci/ecr`.
+   * Calls `POST /v1/registries/oci/ecr`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: EcrRegistryOptions & { skip_sync?: boolean | undefined } & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('EcrRegistries.create', {}, options, call);
@@ -160,7 +160,7 @@ export class EcrRegistries extends Calls {
   /**
    * Replaces a registry's settings.
    *
-   * Mirrors `PUT /v1/registries/oci/{uid}/ecr`.
+   * Calls `PUT /v1/registries/oci/{uid}/ecr`.
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
@@ -171,7 +171,7 @@ export class EcrRegistries extends Calls {
   /**
    * Removes a registry.
    *
-   * Mirrors `DELETE /v1/registries/oci/{uid}/ecr`.
+   * Calls `DELETE /v1/registries/oci/{uid}/ecr`.
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
@@ -180,9 +180,9 @@ export class EcrRegistries extends Calls {
   }
 
   /**
-   * Has the packs read again; see `EcrRegistries.waitSynced`.
+   * Starts synchronizing the registry's packs. Use `EcrRegistries.waitSynced` to wait for the result.
    *
-   * Mirrors `POST /v1/registries/oci/{uid}/ecr/sync`.
+   * Calls `POST /v1/registries/oci/{uid}/ecr/sync`.
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
@@ -191,9 +191,9 @@ export class EcrRegistries extends Calls {
   }
 
   /**
-   * How far the packs have been read.
+   * Gets the synchronization status of the registry.
    *
-   * Mirrors `GET /v1/registries/oci/{uid}/ecr/sync/status`.
+   * Calls `GET /v1/registries/oci/{uid}/ecr/sync/status`.
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
@@ -202,9 +202,10 @@ export class EcrRegistries extends Calls {
   }
 
   /**
-   * Waits until the packs have been read.
+   * Waits until the registry has finished synchronizing.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitSynced(uid: string | Pick<EcrRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('EcrRegistries.wait_synced', { uid }, {}, wait);

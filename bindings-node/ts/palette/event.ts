@@ -2,44 +2,44 @@
 
 import type { Metadata, Reference } from './metadata.js';
 
-/** Something that happened. Mirrors `v1Event`. */
+/** An event in a cluster's event log. Mirrors `v1Event`. */
 export interface Event {
-  /** Name, uid and time. */
+  /** The event's metadata, including its name, UID and timestamp. */
   metadata: Metadata;
-  /** How grave it is; a free word. */
+  /** The severity, as a free-form string. */
   severity: string;
-  /** One word for why. */
+  /** A short machine-readable reason for the event. */
   reason: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** What it happened to. */
+  /** The object that the event is about. */
   involved_object: Reference | null;
-  /** The cluster that it belongs to. */
+  /** The cluster that the event belongs to. */
   related_object: Reference | null;
-  /** Who says so. */
+  /** The component that reported the event. */
   source: EventSource | null;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which events to list, and in which order. */
+/** Filter and sort options for listing events. */
 export interface EventFilter {
-  /** A condition like `severity=Error`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `severity=Error`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.creationTimestamp=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who tells of an event. Mirrors `v1EventSource`. */
+/** The component that reported an event. Mirrors `v1EventSource`. */
 export interface EventSource {
-  /** The component. */
+  /** The name of the reporting component. */
   component: string;
-  /** Its host. */
+  /** The host that the component runs on. */
   host: string;
 }

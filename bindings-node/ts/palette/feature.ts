@@ -1,15 +1,15 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** Who asked for something. Mirrors `v1ClusterFeatureActor`. */
+/** The user or system component that requested an operation. Mirrors `v1ClusterFeatureActor`. */
 export interface Actor {
-  /** `user` or `system`. */
+  /** The type of actor: `user` or `system`. */
   actor_type: string;
-  /** The uid. */
+  /** The UID of the actor. */
   uid: string;
 }
 
-/** When something is done by itself. Mirrors `v1ClusterFeatureSchedule`. */
+/** The schedule of a recurring backup or scan. Mirrors `v1ClusterFeatureSchedule`. */
 export interface Schedule {
-  /** When, in cron's syntax. */
+  /** The schedule, as a cron expression. */
   cron: string;
 }

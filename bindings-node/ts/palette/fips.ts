@@ -1,42 +1,42 @@
 // Made by `make generate` from the definitions in palette-client.
 
 /**
- * Whether something that does not comply with FIPS may be used. Mirrors `v1NonFipsConfig.mode`.
+ * Whether a feature that is not FIPS-compliant is allowed. Mirrors `v1NonFipsConfig.mode`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const NonFipsMode = {
-  /** It may. */
+  /** Non-FIPS use is allowed. */
   Enabled: 'nonFipsEnabled',
-  /** It may not. */
+  /** Non-FIPS use is not allowed. */
   Disabled: 'nonFipsDisabled',
 } as const;
 export type NonFipsMode = (typeof NonFipsMode)[keyof typeof NonFipsMode];
 
-/** What may be used although it does not comply with FIPS. Mirrors `v1FipsSettings`. */
+/** The categories in which to allow non-FIPS features. Mirrors `v1FipsSettings`. */
 export interface FipsOptions {
-  /** Features of clusters, such as backups and scans. */
+  /** Whether non-FIPS cluster features, such as backups and scans, are allowed. */
   cluster_features?: NonFipsMode | undefined;
-  /** The import of clusters. */
+  /** Whether importing non-FIPS clusters is allowed. */
   cluster_imports?: NonFipsMode | undefined;
-  /** Packs. */
+  /** Whether non-FIPS packs are allowed. */
   packs?: NonFipsMode | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What may be used although it does not comply with FIPS. Mirrors `v1FipsSettings`. */
+/** The categories in which the tenant allows non-FIPS features. Mirrors `v1FipsSettings`. */
 export interface FipsSettings {
-  /** Features of clusters, such as backups and scans. */
+  /** Whether non-FIPS cluster features, such as backups and scans, are allowed. */
   cluster_features: NonFipsSetting | null;
-  /** The import of clusters. */
+  /** Whether importing non-FIPS clusters is allowed. */
   cluster_imports: NonFipsSetting | null;
-  /** Packs. */
+  /** Whether non-FIPS packs are allowed. */
   packs: NonFipsSetting | null;
 }
 
-/** Whether something that does not comply with FIPS may be used. Mirrors `v1NonFipsConfig`. */
+/** The non-FIPS setting for one category of features. Mirrors `v1NonFipsConfig`. */
 export interface NonFipsSetting {
-  /** Whether it may. */
+  /** Whether non-FIPS use is allowed. */
   mode: NonFipsMode | null;
 }

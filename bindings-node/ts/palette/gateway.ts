@@ -10,154 +10,158 @@ import type { IpPool } from './ip_pool.js';
 import type { Metadata } from './metadata.js';
 import type { NodePoolNetworkOptions } from './node_pool.js';
 
-/** A private cloud gateway. Mirrors `v1Overlord`. */
+/** A Private Cloud Gateway (PCG), which connects Palette to a MAAS region. Mirrors `v1Overlord`. */
 export interface Gateway {
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name, uid, annotations. */
+  /** The gateway's metadata, including its name, UID and annotations. */
   metadata: Metadata;
-  /** What it is. */
+  /** The specification of the gateway. */
   spec: GatewaySpec;
-  /** How it is. */
+  /** The current status of the gateway. */
   status: GatewayStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** The cloud account that a gateway brings along. Mirrors `v1OverlordMaasAccountCreate`. */
+/** Settings for creating a gateway's own cloud account. Mirrors `v1OverlordMaasAccountCreate`. */
 export interface GatewayAccountOptions {
-  /** How the gateway reaches MAAS. */
+  /** The MAAS endpoint and API key that the gateway uses. */
   credentials: MaasCredentials;
-  /** The name; that of the gateway is usual. */
+  /** The name of the cloud account. This is usually the gateway's name. */
   name: string;
-  /** Whether all projects may use it. */
+  /** Whether all projects can use the cloud account. */
   share_with_projects?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The cluster that a gateway is to run on. Mirrors `v1OverlordMaasCloudConfig`. */
+/** The configuration of the cluster that a gateway runs on. Mirrors `v1OverlordMaasCloudConfig`. */
 export interface GatewayConfigOptions {
-  /** The DNS domain in MAAS. */
+  /** The MAAS DNS domain. */
   domain: string;
-  /** Whether the nodes are made hosts of LXD machines. */
+  /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;
-  /** NTP servers in place of the image's. */
+  /** NTP servers that override those in the OS image. */
   ntp_servers?: Many<string> | undefined;
-  /** SSH keys of the user `spectro`. */
+  /** The SSH public keys to install for the `spectro` user on each node. */
   ssh_keys?: Many<string> | undefined;
-  /** Whether nodes have fixed addresses. */
+  /** Whether nodes get static IP addresses. */
   static_ip?: boolean | undefined;
-  /** YAML that overrides settings of Cluster API. Newer servers only. */
+  /** YAML that overrides Cluster API settings. Requires a recent Palette version. */
   cluster_api_configuration?: string | undefined;
   /**
-   * The gateway's profile (`GatewayHandle.clusterProfile`) with values of one's own: proxies, pod and service
-   * ranges.
+   * The gateway's profile (see `GatewayHandle.clusterProfile`) with your own values, such as proxies and the pod and
+   * service CIDRs.
    */
   profiles?: Many<ProfileOptions> | undefined;
-  /** How the cluster is managed. */
+  /** The management settings of the gateway's cluster. */
   settings?: ClusterSettings | undefined;
-  /** The availability zones in MAAS. */
+  /** The MAAS availability zones to allocate machines from. */
   zones?: Many<string> | undefined;
-  /** CPU cores that a machine must have at least; 4 are needed. */
+  /** Minimum number of CPU cores for each machine. A gateway needs 4. */
   min_cpu?: number | undefined;
-  /** Disk that a machine must have at least, in GiB; 60 are needed. */
+  /** Minimum disk size for each machine, in GiB. A gateway needs 60. */
   min_disk_gib?: number | undefined;
-  /** Memory that a machine must have at least, in MiB; 8192 are needed. */
+  /** Minimum memory for each machine, in MiB. A gateway needs 8192. */
   min_memory_mib?: number | undefined;
-  /** The network, with fixed addresses. */
+  /** The network settings, for nodes with static IP addresses. */
   network?: NodePoolNetworkOptions | undefined;
-  /** The resource pool in MAAS. */
+  /** The MAAS resource pool to allocate machines from. */
   resource_pool?: string | undefined;
-  /** Whether its nodes are LXD machines. */
+  /** Whether the nodes are LXD virtual machines. */
   use_lxd_vm?: boolean | undefined;
-  /** The number of nodes: 1 or 3. It can grow, and never shrink. */
+  /** The number of nodes: 1 or 3. A gateway can scale up but not down. */
   size: number;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a gateway is. Mirrors `v1OverloadSpec`. */
+/** The specification of a gateway. Mirrors `v1OverloadSpec`. */
 export interface GatewaySpec {
-  /** The cloud account that was made for it. */
+  /** The UID of the gateway's own cloud account. */
   cloud_account_uid: string;
-  /** The cluster that it runs on; its events and profile updates are read with this uid. */
+  /** The UID of the cluster that the gateway runs on. Use it to read the gateway's events and profile updates. */
   spectro_cluster_uid: string;
-  /** The tenant. */
+  /** The UID of the tenant that owns the gateway. */
   tenant_uid: string;
-  /** Its address. */
+  /** The IP address of the gateway. */
   ip_address: string;
-  /** Its pools of fixed addresses. */
+  /** The gateway's pools of static IP addresses. */
   ip_pools: IpPool[];
-  /** Whether it runs on a cluster that the user brought. */
+  /** Whether the gateway runs on an existing cluster that the user provided. */
   is_self_hosted: boolean;
-  /** Whether it belongs to Palette itself. */
+  /** Whether this is a system gateway, which belongs to Palette itself. */
   is_system: boolean;
 }
 
-/** How a gateway is. Mirrors `v1OverloadStatus`. */
+/** The status of a gateway. Mirrors `v1OverloadStatus`. */
 export interface GatewayStatus {
-  /** A free word; `Running` is the only published one. */
+  /** The state of the gateway, as a free-form string. `Running` is the only documented value. */
   state: string;
-  /** Whether it is connected. */
+  /** Whether the gateway is connected to Palette. */
   is_active: boolean;
-  /** Whether it is ready. */
+  /** Whether the gateway is ready. */
   is_ready: boolean;
-  /** Its cluster's health. */
+  /** The health of the cluster that the gateway runs on. */
   health: Health | null;
-  /** Whether an update waits for approval. */
+  /** Shows whether an update is waiting for approval. */
   notifications: PendingNotifications | null;
-  /** Commands to install it on a cluster that the user brought. */
+  /** The `kubectl` commands that install a self-hosted gateway on an existing cluster. */
   kubectl_commands: string[];
 }
 
-/** Whether something waits for the user. Mirrors `v1ClusterNotificationStatus`. */
+/** Shows whether a cluster or gateway has notifications that need attention. Mirrors `v1ClusterNotificationStatus`. */
 export interface PendingNotifications {
-  /** Whether there is a notification, e.g. of an update. */
+  /** Whether a notification is pending, for example about an update. */
   is_available: boolean;
-  /** Whether a template's variables are being resolved. */
+  /** Whether cluster template variables are still waiting to be resolved. */
   is_template_variable_resolution_pending: boolean;
 }
 
-/** A gateway that is to run on a cluster of one's own. Mirrors `v1PcgServiceKubectlCommands`. */
+/** A newly registered self-hosted gateway, with its installation commands. Mirrors `v1PcgServiceKubectlCommands`. */
 export interface SelfHostedGateway {
-  /** The commands to run there. */
+  /** The `kubectl` commands that install the gateway on your cluster. */
   kubectl_commands: string[];
-  /** The gateway's uid. */
+  /** The UID of the gateway. */
   gateway_uid: string;
 }
 
-/** A gateway on a cluster of one's own. Mirrors `v1PcgSelfHostedParams`. */
+/** Settings for a self-hosted gateway, which runs on an existing cluster. Mirrors `v1PcgSelfHostedParams`. */
 export interface SelfHostedGatewayOptions {
-  /** The cloud that it is for, e.g. `maas`. */
+  /** The cloud type that the gateway serves, such as `maas`. */
   cloud_type: string;
   /** The gateway's name. */
   name: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What to change of a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`. */
+/** The fields to update on a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`. */
 export interface UpdateGatewayAccount {
-  /** How the gateway reaches MAAS. The key has to be given every time. */
+  /** The MAAS endpoint and API key that the gateway uses. Include the key in every update. */
   credentials: MaasCredentials;
-  /** Whether all projects may use it. */
+  /** Whether all projects can use the cloud account. */
   share_with_projects?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** One private cloud gateway, by its uid. */
+/**
+ * Operates on one Private Cloud Gateway, identified by UID or name.
+ *
+ * Use the handle to configure, update and delete the gateway, and to validate MAAS credentials through it.
+ */
 export class GatewayHandle extends Calls {
   /** The uid. */
   declare readonly uid: string;
 
   /**
-   * The gateway.
+   * Gets the gateway.
    *
-   * Mirrors `GET /v1/overlords/{uid}`.
+   * Calls `GET /v1/overlords/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -166,9 +170,9 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Gives the gateway another name.
+   * Renames the gateway.
    *
-   * Mirrors `PUT /v1/overlords/{uid}/metadata`.
+   * Calls `PUT /v1/overlords/{uid}/metadata`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -177,20 +181,20 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Has the gateway try these MAAS credentials. Nothing is stored.
+   * Validates MAAS credentials through the gateway without saving them.
    *
-   * Mirrors `POST /v1/overlords/maas/{uid}/account/validate`.
+   * Calls `POST /v1/overlords/maas/{uid}/account/validate`.
    *
-   * @throws `BAD_REQUEST` with the gateway's reason if MAAS does not accept them.
+   * @throws `BAD_REQUEST`, with the reason from the gateway, if MAAS rejects the credentials.
    */
   async validateAccount(credentials: MaasCredentials & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('GatewayHandle.validate_account', {}, credentials, call);
   }
 
   /**
-   * Makes the gateway's own cloud account and returns its uid.
+   * Creates the gateway's own cloud account and returns its UID.
    *
-   * Mirrors `POST /v1/overlords/maas/{uid}/account`.
+   * Calls `POST /v1/overlords/maas/{uid}/account`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -199,9 +203,9 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Changes the gateway's own cloud account.
+   * Updates the gateway's own cloud account.
    *
-   * Mirrors `PUT /v1/overlords/maas/{uid}/account`.
+   * Calls `PUT /v1/overlords/maas/{uid}/account`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -210,9 +214,9 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * The profile that a gateway's cluster is made of; its packs hold what can be set.
+   * Gets the cluster profile for the gateway's cluster. Its pack values show the settings that you can override.
    *
-   * Mirrors `GET /v1/overlords/maas/{uid}/clusterprofile`.
+   * Calls `GET /v1/overlords/maas/{uid}/clusterprofile`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -221,9 +225,10 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Has Palette make the cluster that the gateway runs on, and returns its uid; see `GatewayHandle.waitRunning`.
+   * Starts provisioning the gateway's cluster and returns its UID. Use `GatewayHandle.waitRunning` to wait for the
+   * result.
    *
-   * Mirrors `POST /v1/overlords/maas/{uid}/cloudconfig`.
+   * Calls `POST /v1/overlords/maas/{uid}/cloudconfig`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -232,9 +237,10 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Replaces what the gateway's cluster is to be, e.g. after a failure or to let it grow from 1 to 3 nodes.
+   * Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
+   * nodes.
    *
-   * Mirrors `PUT /v1/overlords/maas/{uid}/cloudconfig`.
+   * Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -243,9 +249,9 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Lets go of everything that the gateway has in MAAS, so that it can be set up again.
+   * Resets the gateway so that it can be set up again. The gateway gives up all of its resources in MAAS.
    *
-   * Mirrors `PUT /v1/overlords/{uid}/reset`.
+   * Calls `PUT /v1/overlords/{uid}/reset`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -253,28 +259,26 @@ export class GatewayHandle extends Calls {
     await this._value('GatewayHandle.reset', {}, {}, call);
   }
 
-  /**
-   * The clusters that need the gateway, in all projects that the key may see.
-   *
-   * @throws As any call.
-   */
+  /** Lists the clusters that depend on the gateway. Covers all projects that your API key can see. */
   async clusters(call?: CallOptions): Promise<ClusterSummary[]> {
     return this._value('GatewayHandle.clusters', {}, {}, call);
   }
 
   /**
-   * Deletes the gateway unless clusters need it. Its own machines stay in MAAS and have to be released there.
+   * Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them in
+   * MAAS.
    *
-   * @throws `STATE_CONFLICT` names the clusters that need it, and as any call.
+   * @throws `STATE_CONFLICT` if clusters depend on the gateway. The error names them.
    */
   async delete(call?: CallOptions): Promise<void> {
     await this._value('GatewayHandle.delete', {}, {}, call);
   }
 
   /**
-   * Deletes the gateway although clusters may need it: they go on running, and Palette can no longer change them.
+   * Deletes the gateway even if clusters depend on it. Those clusters keep running, but Palette can no longer change
+   * them.
    *
-   * Mirrors `DELETE /v1/overlords/{uid}`.
+   * Calls `DELETE /v1/overlords/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -282,52 +286,46 @@ export class GatewayHandle extends Calls {
     await this._value('GatewayHandle.delete_in_use', {}, {}, call);
   }
 
-  /**
-   * What an update would change of the cluster that the gateway runs on; nothing if there is none.
-   *
-   * @throws As any call.
-   */
+  /** Lists the pending profile updates for the gateway's cluster. The list is empty if there are none. */
   async updates(call?: CallOptions): Promise<ClusterProfileTemplate[]> {
     return this._value('GatewayHandle.updates', {}, {}, call);
   }
 
   /**
-   * Approves the updates that wait, and returns how many there were. The gateway may be away while they are carried
-   * out; new clusters wait for it.
-   *
-   * @throws As any call.
+   * Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
+   * update, and new clusters wait until it is back.
    */
   async applyUpdates(call?: CallOptions): Promise<number> {
     return this._value('GatewayHandle.apply_updates', {}, {}, call);
   }
 
   /**
-   * Waits until the gateway can take on work: running, connected and ready.
+   * Waits until the gateway is running, connected and ready.
    *
-   * @throws `TIMEOUT` with what was last seen, `CANCELLED`, and as any call.
+   * @throws `TIMEOUT`, with the last observed state, if the wait times out. `CANCELLED` if it is cancelled.
    */
   async waitRunning(wait?: WaitOptions): Promise<Gateway> {
     return this._wait('GatewayHandle.wait_running', {}, {}, wait);
   }
 }
 
-/** The tenant's private cloud gateways. */
+/** Lists, registers and migrates the tenant's Private Cloud Gateways. */
 export class Gateways extends Calls {
   /**
-   * All of them.
+   * Lists all gateways.
    *
-   * Mirrors `GET /v1/overlords`.
+   * Calls `GET /v1/overlords`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Gateway>> {
     return this._list('Gateways.list', {}, {}, call);
   }
 
   /**
-   * One gateway, by its uid or its name.
+   * Gets a gateway by UID or name.
    *
-   * Mirrors `GET /v1/overlords/{uid}`.
+   * Calls `GET /v1/overlords/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
@@ -336,55 +334,56 @@ export class Gateways extends Calls {
   }
 
   /**
-   * The one with exactly this name.
+   * Finds a gateway by exact name.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see.
+   * @throws `NOT_FOUND` if your API key cannot see a gateway with this name.
    */
   async find(name: string, call?: CallOptions): Promise<Gateway> {
     return this._value('Gateways.find', { name }, {}, call);
   }
 
   /**
-   * A code with which a new gateway joins the tenant. It is a secret.
+   * Gets a pairing code for registering a new gateway with the tenant. The code is a secret.
    *
-   * Mirrors `GET /v1/overlords/pairing/code`.
+   * Calls `GET /v1/overlords/pairing/code`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async pairingCode(call?: CallOptions): Promise<Secret> {
     return this._secret('Gateways.pairing_code', {}, {}, call);
   }
 
   /**
-   * What to apply to a cluster (`kubectl apply -f`) that then becomes a gateway: YAML with secrets in it.
+   * Gets the manifest that installs a gateway on a cluster. Apply it with `kubectl apply -f`. The YAML contains
+   * secrets.
    *
-   * Mirrors `GET /v1/overlords/maas/manifest`.
+   * Calls `GET /v1/overlords/maas/manifest`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async manifest(pairing_code: string | Secret, call?: CallOptions): Promise<Secret> {
     return this._secret('Gateways.manifest', { pairing_code }, {}, call);
   }
 
   /**
-   * Announces a gateway that is to run on a cluster of one's own, and answers what to run there.
+   * Registers a self-hosted gateway and returns the commands that install it on your cluster.
    *
-   * Mirrors `POST /v1/pcg/selfHosted`.
+   * Calls `POST /v1/pcg/selfHosted`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async createSelfHosted(options: SelfHostedGatewayOptions & CallOptions, call?: CallOptions): Promise<SelfHostedGateway> {
     return this._value('Gateways.create_self_hosted', {}, options, call);
   }
 
   /**
-   * Hands all clusters and accounts of one gateway to another. It cannot be undone.
+   * Moves all clusters and cloud accounts from one gateway to another. This cannot be undone.
    *
-   * Both must run, and reach the same MAAS.
+   * Both gateways must be running and connected to the same MAAS.
    *
-   * Mirrors `POST /v1/overlords/migrate`.
+   * Calls `POST /v1/overlords/migrate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async migrate(source: string | Pick<Gateway, 'metadata'>, target: string | Pick<Gateway, 'metadata'>, call?: CallOptions): Promise<void> {
     await this._value('Gateways.migrate', { source, target }, {}, call);

@@ -2,26 +2,26 @@
 
 import type { Reference } from './metadata.js';
 
-/** How a cluster or a gateway feels. Mirrors `v1SpectroClusterHealthStatus`. */
+/** The health of a cluster or gateway. Mirrors `v1SpectroClusterHealthStatus`. */
 export interface Health {
-  /** `Healthy` or `UnHealthy`, in varying spelling; absent while it is being provisioned. */
+  /** The health state: `Healthy` or `UnHealthy`, in varying capitalization. Absent during provisioning. */
   state: string;
-  /** What is wrong. */
+  /** The problems that affect health. */
   conditions: HealthCondition[];
-  /** When its agent last reported. */
+  /** When the Palette agent last sent a heartbeat. */
   last_heart_beat_timestamp: string | null;
-  /** The agent's version. */
+  /** The version of the Palette agent. */
   agent_version: string;
 }
 
-/** One thing that is wrong. Mirrors `v1SpectroClusterHealthCondition`. */
+/** A problem that affects the health of a cluster or gateway. Mirrors `v1SpectroClusterHealthCondition`. */
 export interface HealthCondition {
-  /** What it is about. */
+  /** The type of the problem. */
   kind: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** Whom it concerns. */
+  /** The object that has the problem. */
   related_object: Reference | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }

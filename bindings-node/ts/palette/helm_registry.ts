@@ -5,200 +5,200 @@ import type { Metadata } from './metadata.js';
 import type { RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
 
 /**
- * Whose registries are meant.
+ * The scope of the registries to list.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RegistryScope = {
-  /** Palette's own. */
+  /** Only Palette's system registries. */
   System: 'system',
-  /** The tenant's. */
+  /** Only the tenant's registries. */
   Tenant: 'tenant',
-  /** Both. */
+  /** Both system and tenant registries. */
   All: 'all',
 } as const;
 export type RegistryScope = (typeof RegistryScope)[keyof typeof RegistryScope];
 
-/** A Helm chart. Mirrors `v1HelmChartOption`. */
+/** A Helm chart to synchronize from a registry. Mirrors `v1HelmChartOption`. */
 export interface HelmChartOptions {
-  /** The name. */
+  /** The name of the Helm chart. */
   name?: string | undefined;
-  /** The version. */
+  /** The version of the Helm chart. */
   version?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A registry of Helm charts. Mirrors `v1HelmRegistry`. */
+/** A Helm chart registry. Mirrors `v1HelmRegistry`. */
 export interface HelmRegistry {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The Helm registry's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the Helm registry. */
   spec: HelmRegistrySpec;
-  /** How it is. */
+  /** The current status of the Helm registry. */
   status: HelmRegistryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** A registry of Helm charts to try. Mirrors `v1HelmRegistrySpec`. */
+/** The Helm registry settings to validate. Mirrors `v1HelmRegistrySpec`. */
 export interface HelmRegistryCheck {
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuthOptions;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private?: boolean | undefined;
-  /** Whom it belongs to. */
+  /** The scope that owns the Helm registry, such as `project`, `tenant` or `system`. */
   scope?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A registry of Helm charts as it is to be. Mirrors `v1HelmRegistryEntity`. */
+/** Settings for a new Helm registry. Mirrors `v1HelmRegistryEntity`. */
 export interface HelmRegistryOptions {
-  /** Annotations. */
+  /** The annotations of the Helm registry. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the Helm registry. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the Helm registry. */
   name: string;
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuthOptions;
-  /** The charts to read; all if there are none. */
+  /** The charts to synchronize. Empty means all charts. */
   charts?: Many<HelmChartOptions> | undefined;
-  /** Whether the charts are not read yet. */
+  /** Whether to skip the initial synchronization of charts. */
   skip_sync?: boolean | undefined;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private?: boolean | undefined;
-  /** Whom it belongs to. */
+  /** The scope that owns the Helm registry, such as `project`, `tenant` or `system`. */
   scope?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where a registry of Helm charts is. Mirrors `v1HelmRegistrySpec`. */
+/** The endpoint and credentials of a Helm registry. Mirrors `v1HelmRegistrySpec`. */
 export interface HelmRegistrySpec {
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuth | null;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private: boolean;
-  /** The name. */
+  /** The name of the Helm registry. */
   name: string;
-  /** The registry's uid. */
+  /** The UID of the registry. */
   registry_uid: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the Helm registry, such as `project`, `tenant` or `system`. */
   scope: string;
 }
 
-/** How far a registry of Helm charts has been read. Mirrors `v1HelmRegistryStatus`. */
+/** The synchronization status of a Helm registry. Mirrors `v1HelmRegistryStatus`. */
 export interface HelmRegistryStatus {
-  /** How far it has been read. */
+  /** The synchronization status of the registry. */
   sync: RegistrySync | null;
 }
 
-/** A registry of Helm charts in a list. Mirrors `v1HelmRegistrySummary`. */
+/** A summary of a Helm registry, as returned by list calls. Mirrors `v1HelmRegistrySummary`. */
 export interface HelmRegistrySummary {
-  /** Name and uid. */
+  /** The Helm registry's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the Helm registry. */
   spec: HelmRegistrySummarySpec;
-  /** How it is. */
+  /** The current status of the Helm registry. */
   status: RegistrySummaryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Where a listed registry of Helm charts is. Mirrors `v1HelmRegistrySpecSummary`. */
+/** The endpoint and scope in a Helm registry summary. Mirrors `v1HelmRegistrySpecSummary`. */
 export interface HelmRegistrySummarySpec {
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private: boolean;
-  /** Whom it belongs to. */
+  /** The scope that owns the Helm registry, such as `project`, `tenant` or `system`. */
   scope: string;
 }
 
-/** Which registries to list, and in which order. */
+/** Filter and sort options for listing registries. */
 export interface RegistryFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** Whose registries. */
+  /** Whether to list system registries, tenant registries or both. */
   scope?: RegistryScope;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How far a listed registry has been read. Mirrors `v1HelmRegistryStatusSummary`. */
+/** The synchronization status in a registry summary. Mirrors `v1HelmRegistryStatusSummary`. */
 export interface RegistrySummaryStatus {
-  /** How far it has been read. */
+  /** The synchronization status of the registry. */
   sync: RegistrySync | null;
 }
 
-/** A registry of Helm charts as it is to be. Mirrors `v1HelmRegistry`. */
+/** The desired configuration of an existing Helm registry. Mirrors `v1HelmRegistry`. */
 export interface UpdateHelmRegistry {
-  /** Annotations. */
+  /** The annotations of the Helm registry. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the Helm registry. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the Helm registry. */
   name: string;
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuthOptions;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private?: boolean | undefined;
-  /** Whom it belongs to. */
+  /** The scope that owns the Helm registry, such as `project`, `tenant` or `system`. */
   scope?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Registries of Helm charts. */
+/** Manages Helm chart registries. */
 export class HelmRegistries extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the Helm registries, one page at a time.
    *
-   * Mirrors `GET /v1/registries/helm`.
+   * Calls `GET /v1/registries/helm`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<HelmRegistry> {
     return this._pages('HelmRegistries.list', {}, () => definite(filter), call);
   }
 
   /**
-   * All of them at a glance, page by page.
+   * Lists summaries of the Helm registries, one page at a time.
    *
-   * Mirrors `GET /v1/registries/helm/summary`.
+   * Calls `GET /v1/registries/helm/summary`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   summaries(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<HelmRegistrySummary> {
     return this._pages('HelmRegistries.summaries', {}, () => definite(filter), call);
   }
 
   /**
-   * One registry.
+   * Gets a Helm registry.
    *
-   * Mirrors `GET /v1/registries/helm/{uid}`.
+   * Calls `GET /v1/registries/helm/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
@@ -207,22 +207,22 @@ export class HelmRegistries extends Calls {
   }
 
   /**
-   * Has the server try a registry. Nothing is stored.
+   * Validates a registry's endpoint and credentials without saving them.
    *
-   * Mirrors `POST /v1/registries/helm/validate`.
+   * Calls `POST /v1/registries/helm/validate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async validate(registry: HelmRegistryCheck & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('HelmRegistries.validate', {}, registry, call);
   }
 
   /**
-   * Adds a registry and returns its uid.
+   * Adds a registry and returns its UID.
    *
-   * Mirrors `POST /v1/registries/helm`.
+   * Calls `POST /v1/registries/helm`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: HelmRegistryOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('HelmRegistries.create', {}, options, call);
@@ -231,7 +231,7 @@ export class HelmRegistries extends Calls {
   /**
    * Replaces a registry's settings.
    *
-   * Mirrors `PUT /v1/registries/helm/{uid}`.
+   * Calls `PUT /v1/registries/helm/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
@@ -242,7 +242,7 @@ export class HelmRegistries extends Calls {
   /**
    * Removes a registry.
    *
-   * Mirrors `DELETE /v1/registries/helm/{uid}`.
+   * Calls `DELETE /v1/registries/helm/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
@@ -251,9 +251,9 @@ export class HelmRegistries extends Calls {
   }
 
   /**
-   * Has the charts read again; see `HelmRegistries.waitSynced`.
+   * Starts synchronizing the registry's charts. Use `HelmRegistries.waitSynced` to wait for the result.
    *
-   * Mirrors `POST /v1/registries/helm/{uid}/sync`.
+   * Calls `POST /v1/registries/helm/{uid}/sync`.
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
@@ -262,9 +262,9 @@ export class HelmRegistries extends Calls {
   }
 
   /**
-   * How far the charts have been read.
+   * Gets the synchronization status of the registry.
    *
-   * Mirrors `GET /v1/registries/helm/{uid}/sync/status`.
+   * Calls `GET /v1/registries/helm/{uid}/sync/status`.
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
@@ -273,9 +273,10 @@ export class HelmRegistries extends Calls {
   }
 
   /**
-   * Waits until the packs have been read.
+   * Waits until the registry has finished synchronizing.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitSynced(uid: string | Pick<HelmRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('HelmRegistries.wait_synced', { uid }, {}, wait);

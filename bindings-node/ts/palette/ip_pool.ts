@@ -3,111 +3,111 @@
 import { type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
-/** A pool of fixed addresses. Mirrors `v1IpPoolEntity`. */
+/** A pool of static IP addresses that a gateway assigns to nodes. Mirrors `v1IpPoolEntity`. */
 export interface IpPool {
-  /** Name and uid. */
+  /** The IP pool's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the IP pool. */
   spec: IpPoolSpec;
-  /** Which of its addresses are taken. */
+  /** The allocated and available addresses of the pool. */
   status: IpPoolStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
 /**
- * A pool of fixed addresses as it is to be. It is a range (`start`, `end`) or a whole network (`subnet`). Mirrors
+ * The desired configuration of an IP pool. Set either a range (`start` and `end`) or a whole `subnet`. Mirrors
  * `v1IpPoolInputEntity`.
  */
 export interface IpPoolOptions {
-  /** Annotations. */
+  /** The annotations of the IP pool. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the IP pool. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the IP pool. */
   name: string;
-  /** The last address. */
+  /** The last IP address of the range. */
   end?: string | undefined;
-  /** The network's gateway. */
+  /** The IP address of the network's default gateway. */
   gateway?: string | undefined;
-  /** The DNS servers. */
+  /** The DNS servers for the nodes. */
   name_servers?: Many<string> | undefined;
-  /** The search domains. */
+  /** The DNS search domains. */
   search_domains?: Many<string> | undefined;
-  /** The length of the network's prefix, e.g. 24. */
+  /** The network prefix length, such as 24. */
   prefix?: number | undefined;
-  /** The first address. */
+  /** The first IP address of the range. */
   start?: string | undefined;
-  /** The network (CIDR), in place of a range. */
+  /** The subnet CIDR. An alternative to `start` and `end`. */
   subnet?: string | undefined;
-  /** Whether only one cluster may use it. */
+  /** Whether the IP pool is restricted to a single cluster. */
   restrict_to_single_cluster?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a pool of addresses consists of. Mirrors `v1IpPoolEntity.spec`. */
+/** The specification of an IP pool. Mirrors `v1IpPoolEntity.spec`. */
 export interface IpPoolSpec {
-  /** The addresses. */
+  /** The address range and network settings of the pool. */
   pool: IpRange | null;
-  /** The gateway's uid. */
+  /** The UID of the gateway. */
   gateway_uid: string;
-  /** Whether only one cluster may use it. */
+  /** Whether the IP pool is restricted to a single cluster. */
   restrict_to_single_cluster: boolean;
 }
 
-/** Which addresses of a pool are taken. Mirrors `v1IpPoolStatus`. */
+/** The allocated and available addresses of an IP pool. Mirrors `v1IpPoolStatus`. */
 export interface IpPoolStatus {
-  /** The addresses that are taken. */
+  /** The IP addresses that are allocated. */
   allotted_ips: string[];
-  /** The uids of the clusters that use it. */
+  /** The UIDs of the clusters that use the pool. */
   associated_clusters: string[];
-  /** The addresses that are free. */
+  /** The IP addresses that are available. */
   available_ips: string[];
-  /** Whether anything uses it. */
+  /** Whether the pool is in use. */
   in_use: boolean;
 }
 
-/** A range of addresses, or a whole network. Mirrors `v1Pool`. */
+/** A range of IP addresses or a whole subnet, with its network settings. Mirrors `v1Pool`. */
 export interface IpRange {
-  /** The last address. */
+  /** The last IP address of the range. */
   end: string;
-  /** The network's gateway. */
+  /** The IP address of the network's default gateway. */
   gateway: string;
-  /** The DNS servers. */
+  /** The DNS servers for the nodes. */
   nameserver: NameServers | null;
-  /** The length of the network's prefix, e.g. 24. */
+  /** The network prefix length, such as 24. */
   prefix: number;
-  /** The first address. */
+  /** The first IP address of the range. */
   start: string;
-  /** The network (CIDR), in place of a range. */
+  /** The subnet CIDR. An alternative to `start` and `end`. */
   subnet: string;
 }
 
-/** DNS servers. Mirrors `v1Nameserver`. */
+/** DNS servers and search domains. Mirrors `v1Nameserver`. */
 export interface NameServers {
-  /** The addresses. */
+  /** The IP addresses of the DNS servers. */
   addresses: string[];
-  /** The search domains. */
+  /** The DNS search domains. */
   search: string[];
 }
 
-/** The pools of fixed addresses of one gateway. */
+/** Manages the static IP pools of one gateway. */
 export class IpPools extends Calls {
   /** The gateway uid. */
   declare readonly gateway_uid: string;
 
-  /** The same as `gateway_uid`. */
+  /** Alias of `gateway_uid`. */
   get gatewayUid(): string {
     return this.gateway_uid;
   }
 
   /**
-   * All of them.
+   * Lists all IP pools.
    *
-   * Mirrors `GET /v1/overlords/maas/{uid}/pools`.
+   * Calls `GET /v1/overlords/maas/{uid}/pools`.
    *
    * @throws `NOT_FOUND` if there is no such ip pool.
    */
@@ -116,9 +116,9 @@ export class IpPools extends Calls {
   }
 
   /**
-   * Creates a pool and returns its uid.
+   * Creates an IP pool and returns its UID.
    *
-   * Mirrors `POST /v1/overlords/maas/{uid}/pools`.
+   * Calls `POST /v1/overlords/maas/{uid}/pools`.
    *
    * @throws `NOT_FOUND` if there is no such ip pool.
    */
@@ -127,9 +127,9 @@ export class IpPools extends Calls {
   }
 
   /**
-   * Replaces a pool.
+   * Replaces an IP pool.
    *
-   * Mirrors `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
+   * Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
    *
    * @throws `NOT_FOUND` if there is no such ip pool.
    */
@@ -140,7 +140,7 @@ export class IpPools extends Calls {
   /**
    * Deletes a pool that no cluster uses.
    *
-   * Mirrors `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
+   * Calls `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
    *
    * @throws `NOT_FOUND` if there is no such ip pool.
    */

@@ -1,23 +1,23 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** What users must accept before they log in. Mirrors `v1LoginBannerSettings`. */
+/** A banner that users must accept before they log in. Mirrors `v1LoginBannerSettings`. */
 export interface LoginBanner {
-  /** Whether it is shown. */
+  /** Whether the login banner is shown. */
   is_enabled: boolean;
-  /** The title. */
+  /** The title of the login banner. */
   title: string;
-  /** The text. */
+  /** The text of the login banner. */
   message: string;
 }
 
-/** What users must accept before they log in. Mirrors `v1LoginBannerSettings`. */
+/** A banner that users must accept before they log in. Mirrors `v1LoginBannerSettings`. */
 export interface LoginBannerOptions {
-  /** Whether it is shown. By default it is if there is a text. */
+  /** Whether the login banner is shown. Default: true if `message` is set. */
   is_enabled?: boolean | undefined;
-  /** The title. */
+  /** The title of the login banner. */
   title?: string | undefined;
-  /** The text. */
+  /** The text of the login banner. */
   message?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

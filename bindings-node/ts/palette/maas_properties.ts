@@ -2,58 +2,58 @@
 
 /** A DNS domain in MAAS. Mirrors `v1MaasDomain`. */
 export interface MaasDomain {
-  /** The name. */
+  /** The name of the MAAS domain. */
   name: string;
 }
 
 /** A resource pool in MAAS. Mirrors `v1MaasPool`. */
 export interface MaasResourcePool {
-  /** What it is, for people. */
+  /** A description of the MAAS resource pool. */
   description: string;
-  /** The name. */
+  /** The name of the MAAS resource pool. */
   name: string;
 }
 
 /** A subnet in MAAS. Mirrors `v1MaasSubnet`. */
 export interface MaasSubnet {
-  /** The number. */
+  /** The MAAS ID of the subnet. */
   id: number;
-  /** The name. */
+  /** The name of the MAAS subnet. */
   name: string;
-  /** The space. */
+  /** The MAAS space that contains the subnet. */
   space: string;
-  /** The VLAN. */
+  /** The VLAN that the subnet is on. */
   vlan: MaasVlan | null;
 }
 
 /** A tag in MAAS. Mirrors `v1MaasTag`. */
 export interface MaasTag {
-  /** A comment. */
+  /** A comment on the tag. */
   comment: string;
-  /** The definition (XPath). */
+  /** The `XPath` expression that applies the tag automatically. */
   definition: string;
-  /** Kernel options. */
+  /** The kernel command-line options for machines with this tag. */
   kernel_opts: string;
-  /** The name. */
+  /** The name of the MAAS tag. */
   name: string;
-  /** The path in MAAS's own API. */
+  /** The path of the tag in the MAAS API. */
   resource_uri: string;
 }
 
 /** A VLAN in MAAS. Mirrors `v1MaasVlan`. */
 export interface MaasVlan {
-  /** The fabric. */
+  /** The fabric that contains the VLAN. */
   fabric: string;
-  /** The number. */
+  /** The MAAS ID of the VLAN. */
   id: number;
-  /** The name. */
+  /** The name of the MAAS VLAN. */
   name: string;
 }
 
 /** An availability zone in MAAS. Mirrors `v1MaasZone`. */
 export interface MaasZone {
-  /** What it is, for people. */
+  /** A description of the MAAS zone. */
   description: string;
-  /** The name. */
+  /** The name of the MAAS zone. */
   name: string;
 }

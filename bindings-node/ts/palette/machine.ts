@@ -3,148 +3,153 @@
 import type { Metadata } from './metadata.js';
 
 /**
- * Where a machine is. Mirrors `v1CloudMachineStatus.instanceState`.
+ * The lifecycle state of a machine in Palette. Mirrors `v1CloudMachineStatus.instanceState`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const MachineState = {
-  /** Asked for. */
+  /** The machine has been requested. */
   Pending: 'Pending',
-  /** Being deployed. */
+  /** The machine is being deployed. */
   Provisioning: 'Provisioning',
-  /** Deployed. */
+  /** The machine has been deployed. */
   Provisioned: 'Provisioned',
-  /** A node of the cluster. */
+  /** The machine has joined the cluster as a node. */
   Running: 'Running',
-  /** Being released. */
+  /** The machine is being released. */
   Deleting: 'Deleting',
-  /** Released. */
+  /** The machine has been released. */
   Deleted: 'Deleted',
-  /** Failed. */
+  /** The machine has failed. */
   Failed: 'Failed',
-  /** Not known. */
+  /** The state of the machine is unknown. */
   Unknown: 'Unknown',
 } as const;
 export type MachineState = (typeof MachineState)[keyof typeof MachineState];
 
 /**
- * A machine of a node pool. Mirrors `v1MaasMachine`.
+ * A machine in a node pool.
  *
- * It carries no system id of MAAS: the two are joined by `spec.hostname`.
+ * Palette does not report the MAAS system ID. Use `spec.hostname` to find the machine in MAAS.
+ *
+ * Mirrors `v1MaasMachine`.
  */
 export interface Machine {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The machine's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it is. */
+  /** The specification of the machine. */
   spec: MachineSpec;
-  /** How it is. */
+  /** The current status of the machine. */
   status: MachineStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** An address. Mirrors `v1MachineAddress`. */
+/** An IP address of a machine. Mirrors `v1MachineAddress`. */
 export interface MachineAddress {
-  /** The address. */
+  /** The IP address. */
   address: string;
-  /** `InternalIP` or `ExternalIP`. */
+  /** The address type: `InternalIP` or `ExternalIP`. */
   kind: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** Which machines to list, and in which order. */
+/** Filter and sort options for listing machines. */
 export interface MachineFilter {
-  /** A condition like `status.instanceState=Running`; `AND` and `OR` stand without blanks. */
+  /**
+   * A Palette filter expression, such as `status.instanceState=Running`. Join conditions with `AND` or `OR`, without
+   * spaces.
+   */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer, like `metadata.uid,spec.hostname`. All by default. */
+  /** The fields to include in the response, such as `metadata.uid,spec.hostname`. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A node's health. Mirrors `v1MachineHealth`. */
 export interface MachineHealth {
-  /** A free word. */
+  /** The health state of the node, as a free-form string from Palette. */
   state: string;
   /** The node's conditions. */
   conditions: MachineHealthCondition[];
-  /** When it last reported. */
+  /** When the node last sent a heartbeat. */
   last_heart_beat_timestamp: string | null;
 }
 
-/** A condition of a node. Mirrors `v1MachineHealthCondition`. */
+/** A Kubernetes node condition. Mirrors `v1MachineHealthCondition`. */
 export interface MachineHealthCondition {
-  /** What it is about, e.g. `DiskPressure`. */
+  /** The condition type, such as `DiskPressure`. */
   kind: string;
-  /** `True`, `False` or `Unknown`. */
+  /** The status of the condition: `True`, `False` or `Unknown`. */
   status: string;
-  /** One word for why. */
+  /** A short machine-readable reason for the condition. */
   reason: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** A network interface. Mirrors `v1MaasNic`. */
+/** A network interface of a machine. Mirrors `v1MaasNic`. */
 export interface MachineNic {
-  /** Its number. */
+  /** The index of the interface. */
   index: number;
-  /** Private addresses. */
+  /** The private IP addresses of the interface. */
   private_ips: string[];
-  /** The public address. */
+  /** The public IP address of the interface. */
   public_ip: string;
 }
 
-/** What a machine is. Mirrors `v1MaasMachineSpec`. */
+/** The hostname, zone and network interfaces of a machine. Mirrors `v1MaasMachineSpec`. */
 export interface MachineSpec {
-  /** The host name, as in MAAS. */
+  /** The MAAS hostname of the machine. */
   hostname: string;
-  /** The availability zone. */
+  /** The availability zone of the machine. */
   az: string;
-  /** The network interfaces. */
+  /** The network interfaces of the machine. */
   nics: MachineNic[];
-  /** When it was created in the cloud. */
+  /** Metadata from the cloud provider, including when the machine was created. */
   machine_metadata: Metadata | null;
 }
 
-/** How a machine is. Mirrors `v1CloudMachineStatus`. */
+/** The status of a machine. Mirrors `v1CloudMachineStatus`. */
 export interface MachineStatus {
-  /** Where it is. */
+  /** The lifecycle state of the machine. */
   instance_state: MachineState | null;
-  /** When that last changed. */
+  /** When the lifecycle state last changed. */
   instance_state_last_update: string | null;
-  /** Whether it is ready. */
+  /** Whether the machine is ready. */
   ready: boolean;
-  /** Addresses. */
+  /** The IP addresses of the machine. */
   addresses: MachineAddress[];
   /** The node's health. */
   health: MachineHealth | null;
-  /** Whether it is being drained. */
+  /** The status of the most recent cordon or uncordon operation. */
   maintenance_status: MaintenanceStatus | null;
 }
 
-/** Whether a node is being drained. Mirrors `v1MachineMaintenanceStatus`. */
+/** The status of a cordon or uncordon operation on a node. Mirrors `v1MachineMaintenanceStatus`. */
 export interface MaintenanceStatus {
-  /** `cordon` or `uncordon`. */
+  /** The operation: `cordon` or `uncordon`. */
   action: string;
-  /** `Initiated`, `InProgress`, `Completed` or `Failed`. */
+  /** The state of the operation: `Initiated`, `InProgress`, `Completed` or `Failed`. */
   state: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
 }
 
-/** The machines of a pool. Mirrors `v1MachineUids`. */
+/** The UIDs of the machines in one node pool. Mirrors `v1MachineUids`. */
 export interface PoolMachines {
-  /** The machines' uids. */
+  /** The UIDs of the machines. */
   uids: string[];
 }

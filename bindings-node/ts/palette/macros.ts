@@ -2,38 +2,38 @@
 
 import { type CallOptions, Calls, type Many } from '../calls.js';
 
-/** A value that profiles refer to by name. Mirrors `v1Macro`. */
+/** A macro: a named value that cluster profiles can reference. Mirrors `v1Macro`. */
 export interface Macro {
-  /** The name. */
+  /** The name of the macro. */
   name: string;
-  /** The value. */
+  /** The value of the macro. */
   value: string;
 }
 
-/** A value that profiles refer to by name. Mirrors `v1Macro`. */
+/** A macro: a named value that cluster profiles can reference. Mirrors `v1Macro`. */
 export interface MacroOptions {
-  /** The name. */
+  /** The name of the macro. */
   name: string;
-  /** The value. */
+  /** The value of the macro. */
   value?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The macros of one project. */
+/** Manages the macros of one project. */
 export class ProjectMacros extends Calls {
   /** The project uid. */
   declare readonly project_uid: string;
 
-  /** The same as `project_uid`. */
+  /** Alias of `project_uid`. */
   get projectUid(): string {
     return this.project_uid;
   }
 
   /**
-   * All of them.
+   * Lists all project macros.
    *
-   * Mirrors `GET /v1/projects/{uid}/macros`.
+   * Calls `GET /v1/projects/{uid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such project macro.
    */
@@ -44,7 +44,7 @@ export class ProjectMacros extends Calls {
   /**
    * Adds macros.
    *
-   * Mirrors `POST /v1/projects/{uid}/macros`.
+   * Calls `POST /v1/projects/{uid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such project macro.
    */
@@ -53,9 +53,9 @@ export class ProjectMacros extends Calls {
   }
 
   /**
-   * Changes macros; others stay.
+   * Updates the given macros. Other macros are kept.
    *
-   * Mirrors `PATCH /v1/projects/{uid}/macros`.
+   * Calls `PATCH /v1/projects/{uid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such project macro.
    */
@@ -64,9 +64,9 @@ export class ProjectMacros extends Calls {
   }
 
   /**
-   * Makes these the only macros.
+   * Replaces all macros with the given list.
    *
-   * Mirrors `PUT /v1/projects/{uid}/macros`.
+   * Calls `PUT /v1/projects/{uid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such project macro.
    */
@@ -77,7 +77,7 @@ export class ProjectMacros extends Calls {
   /**
    * Removes macros.
    *
-   * Mirrors `DELETE /v1/projects/{uid}/macros`.
+   * Calls `DELETE /v1/projects/{uid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such project macro.
    */
@@ -86,20 +86,20 @@ export class ProjectMacros extends Calls {
   }
 }
 
-/** The macros of the tenant. */
+/** Manages the macros of the tenant. */
 export class TenantMacros extends Calls {
   /** The tenant uid. */
   declare readonly tenant_uid: string;
 
-  /** The same as `tenant_uid`. */
+  /** Alias of `tenant_uid`. */
   get tenantUid(): string {
     return this.tenant_uid;
   }
 
   /**
-   * All of them.
+   * Lists all tenant macros.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/macros`.
+   * Calls `GET /v1/tenants/{tenantUid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such tenant macro.
    */
@@ -110,7 +110,7 @@ export class TenantMacros extends Calls {
   /**
    * Adds macros.
    *
-   * Mirrors `POST /v1/tenants/{tenantUid}/macros`.
+   * Calls `POST /v1/tenants/{tenantUid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such tenant macro.
    */
@@ -119,9 +119,9 @@ export class TenantMacros extends Calls {
   }
 
   /**
-   * Changes macros; others stay.
+   * Updates the given macros. Other macros are kept.
    *
-   * Mirrors `PATCH /v1/tenants/{tenantUid}/macros`.
+   * Calls `PATCH /v1/tenants/{tenantUid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such tenant macro.
    */
@@ -130,9 +130,9 @@ export class TenantMacros extends Calls {
   }
 
   /**
-   * Makes these the only macros.
+   * Replaces all macros with the given list.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/macros`.
+   * Calls `PUT /v1/tenants/{tenantUid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such tenant macro.
    */
@@ -143,7 +143,7 @@ export class TenantMacros extends Calls {
   /**
    * Removes macros.
    *
-   * Mirrors `DELETE /v1/tenants/{tenantUid}/macros`.
+   * Calls `DELETE /v1/tenants/{tenantUid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such tenant macro.
    */

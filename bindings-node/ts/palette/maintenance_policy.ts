@@ -3,125 +3,125 @@
 import { type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
-/** When clusters are changed. Mirrors `v1SpcPolicyEntity`. */
+/** A maintenance policy, which defines when a template's clusters can be updated. Mirrors `v1SpcPolicyEntity`. */
 export interface MaintenancePolicy {
-  /** Name and uid. */
+  /** The maintenance policy's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the maintenance policy. */
   spec: MaintenancePolicySpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which policies to list. Mirrors `v1SpcPolicyFilterSpec`. */
+/** A filter for listing maintenance policies. Mirrors `v1SpcPolicyFilterSpec`. */
 export interface MaintenancePolicyFilter {
-  /** Exactly this name. */
+  /** Only results with exactly this name. */
   name?: string;
-  /** A part of the name. */
+  /** Only results whose name contains this text. */
   name_contains?: string;
-  /** With one of these tags. */
+  /** Only results that have one of these tags. */
   tags?: Many<string>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A maintenance policy as it is to be. Mirrors `v1SpcPolicyEntity`. */
+/** The desired configuration of a maintenance policy. Mirrors `v1SpcPolicyEntity`. */
 export interface MaintenancePolicyOptions {
-  /** Annotations. */
+  /** The annotations of the maintenance policy. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the maintenance policy. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the maintenance policy. */
   name: string;
-  /** The windows. */
+  /** The maintenance windows of the policy. */
   windows?: Many<MaintenanceWindowOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The windows in which clusters are changed. Mirrors `v1SpcPolicySpec`. */
+/** The maintenance windows of a policy. Mirrors `v1SpcPolicySpec`. */
 export interface MaintenancePolicySpec {
-  /** The windows. */
+  /** The maintenance windows of the policy. */
   windows: MaintenanceWindow[];
 }
 
-/** A maintenance policy in a list. Mirrors `v1SpcPolicySummary`. */
+/** A summary of a maintenance policy, as returned by list calls. Mirrors `v1SpcPolicySummary`. */
 export interface MaintenancePolicySummary {
-  /** Name and uid. */
+  /** The maintenance policy's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the maintenance policy. */
   spec: MaintenancePolicySummarySpec;
-  /** How it is. */
+  /** The current status of the maintenance policy. */
   status: MaintenancePolicySummaryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a listed policy is. Mirrors `v1SpcPolicySummary.spec`. */
+/** The policy kind in a maintenance policy summary. Mirrors `v1SpcPolicySummary.spec`. */
 export interface MaintenancePolicySummarySpec {
-  /** The kind of resource. */
+  /** The kind of policy, such as `maintenance`. */
   kind: string;
 }
 
-/** Where a listed policy is in use. Mirrors `v1SpcPolicyStatusSummary`. */
+/** The cluster templates that use a maintenance policy. Mirrors `v1SpcPolicyStatusSummary`. */
 export interface MaintenancePolicySummaryStatus {
-  /** The cluster templates that use it. */
+  /** The cluster templates that use the maintenance policy. */
   in_use_cluster_templates: TemplateUse[];
 }
 
-/** A window in which clusters are changed. Mirrors `v1Schedule`. */
+/** A recurring maintenance window during which clusters can be updated. Mirrors `v1Schedule`. */
 export interface MaintenanceWindow {
-  /** How long it lasts, in hours. */
+  /** The duration of the window, in hours. */
   hours: number;
-  /** The name. */
+  /** The name of the maintenance window. */
   name: string;
-  /** When it begins, in cron's syntax. */
+  /** The start of the window, as a cron expression. */
   start: string;
 }
 
-/** A window in which clusters are changed. Mirrors `v1Schedule`. */
+/** A recurring maintenance window during which clusters can be updated. Mirrors `v1Schedule`. */
 export interface MaintenanceWindowOptions {
-  /** How long it lasts, in hours. */
+  /** The duration of the window, in hours. */
   hours: number;
-  /** The name. */
+  /** The name of the maintenance window. */
   name: string;
-  /** When it begins, in cron's syntax. */
+  /** The start of the window, as a cron expression. */
   start: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A cluster template that uses something. Mirrors `v1ObjectStateEntity`. */
+/** A cluster template that uses a maintenance policy. Mirrors `v1ObjectStateEntity`. */
 export interface TemplateUse {
-  /** The name. */
+  /** The name of the cluster template. */
   name: string;
-  /** Where it is; a free word. */
+  /** The state of the cluster template, as a free-form string from Palette. */
   state: string;
-  /** The uid. */
+  /** The UID of the cluster template. */
   uid: string;
 }
 
-/** Maintenance policies. */
+/** Manages maintenance policies. */
 export class MaintenancePolicies extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the maintenance policies, one page at a time.
    *
-   * Mirrors `POST /v1/dashboard/spcPolicies`.
+   * Calls `POST /v1/dashboard/spcPolicies`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: MaintenancePolicyFilter & CallOptions, call?: CallOptions): Pages<MaintenancePolicySummary> {
     return this._pages('MaintenancePolicies.list', {}, () => definite(filter), call);
   }
 
   /**
-   * One policy.
+   * Gets a maintenance policy.
    *
-   * Mirrors `GET /v1/spcPolicies/maintenance/{uid}`.
+   * Calls `GET /v1/spcPolicies/maintenance/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such maintenance policy.
    */
@@ -130,20 +130,20 @@ export class MaintenancePolicies extends Calls {
   }
 
   /**
-   * Creates a policy and returns its uid.
+   * Creates a maintenance policy and returns its UID.
    *
-   * Mirrors `POST /v1/spcPolicies/maintenance`.
+   * Calls `POST /v1/spcPolicies/maintenance`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: MaintenancePolicyOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('MaintenancePolicies.create', {}, options, call);
   }
 
   /**
-   * Replaces a policy.
+   * Replaces a maintenance policy.
    *
-   * Mirrors `PUT /v1/spcPolicies/maintenance/{uid}`.
+   * Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such maintenance policy.
    */
@@ -156,9 +156,9 @@ export class MaintenancePolicies extends Calls {
   }
 
   /**
-   * Deletes a policy.
+   * Deletes a maintenance policy.
    *
-   * Mirrors `DELETE /v1/spcPolicies/{uid}`.
+   * Calls `DELETE /v1/spcPolicies/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such maintenance policy.
    */

@@ -1,63 +1,65 @@
 // Made by `make generate` from the definitions in palette-client.
 
 /**
- * One step of provisioning or one statement about an object. Mirrors `v1ClusterCondition`.
+ * A status condition of a resource, such as one provisioning step.
  *
- * A condition that is false may still become true: Palette tries for ever.
+ * A false condition can still become true, because Palette retries indefinitely.
+ *
+ * Mirrors `v1ClusterCondition`.
  */
 export interface Condition {
-  /** What it is about, e.g. `ControlPlaneNodeAdditionDone`. */
+  /** The condition type, such as `ControlPlaneNodeAdditionDone`. */
   kind: string;
-  /** `True`, `False` or `Unknown`. */
+  /** The status of the condition: `True`, `False` or `Unknown`. */
   status: string;
-  /** One word for why. */
+  /** A short machine-readable reason for the condition. */
   reason: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** When it was last looked at. */
+  /** When the condition was last checked. */
   last_probe_time: string | null;
-  /** When its status last changed. */
+  /** When the status of the condition last changed. */
   last_transition_time: string | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** Metadata of a stored resource. Mirrors `v1ObjectMeta`. */
+/** The metadata of a Palette resource: its name, UID, labels, annotations and timestamps. Mirrors `v1ObjectMeta`. */
 export interface Metadata {
-  /** Unique in space and time. */
+  /** The unique identifier of the resource. */
   uid: string;
-  /** The name. */
+  /** The name of the resource. */
   name: string;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the resource. The Palette console shows them as tags. */
   labels: Record<string, string>;
-  /** Annotations: scope, project, owner, permissions, gateway. */
+  /** The annotations of the resource, which record its scope, project, owner, permissions and gateway. */
   annotations: Record<string, string>;
-  /** When it was created. */
+  /** When the resource was created. */
   creation_timestamp: string | null;
-  /** When its deletion was asked for. */
+  /** When deletion of the resource was requested. */
   deletion_timestamp: string | null;
-  /** When it last changed. */
+  /** When the resource was last modified. */
   last_modified_timestamp: string | null;
 }
 
-/** Name, labels and annotations of a workspace or a cluster group. Mirrors `v1ObjectMeta`. */
+/** The name, labels and annotations of a workspace or cluster group. Mirrors `v1ObjectMeta`. */
 export interface MetadataOptions {
-  /** Annotations, among them `description`. */
+  /** The annotations of the resource. The `description` annotation holds its description. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the resource. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the resource. */
   name: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A reference to another resource. Mirrors `v1ObjectReference`, `v1ObjectEntity` and the like. */
 export interface Reference {
-  /** The uid. */
+  /** The UID of the referenced object. */
   uid: string;
-  /** The name. */
+  /** The name of the referenced object. */
   name: string;
-  /** What it is, e.g. `spectrocluster`. */
+  /** The kind of the referenced resource, such as `spectrocluster`. */
   kind: string;
 }

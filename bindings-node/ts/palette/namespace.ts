@@ -5,60 +5,63 @@ import type { NamespaceOptions } from './cluster_options.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ResourceStatus } from './rbac.js';
 
-/** GPUs that a namespace may use. Mirrors `v1GpuConfig`. */
+/** The GPU limit for a namespace. Mirrors `v1GpuConfig`. */
 export interface GpuLimit {
-  /** The most; -1 means no limit. */
+  /** Maximum number of GPUs. -1 means no limit. */
   limit: number;
-  /** The maker. */
+  /** The GPU vendor. */
   provider: string;
 }
 
-/** A namespace that is there. Mirrors `v1ClusterNamespace`. */
+/** A namespace that exists on a cluster. Mirrors `v1ClusterNamespace`. */
 export interface Namespace {
-  /** The name. */
+  /** The name of the namespace. */
   namespace: string;
-  /** The number of volumes that it claims. */
+  /** The number of persistent volume claims in the namespace. */
   pvc_count: number;
 }
 
-/** What a namespace, or all whose names fit, may use. Mirrors `v1ClusterNamespaceResource`. */
+/**
+ * The resource quota for a namespace, or for all namespaces that match a pattern. Mirrors
+ * `v1ClusterNamespaceResource`.
+ */
 export interface NamespaceLimits {
-  /** Name and uid. */
+  /** The quota's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it may use. */
+  /** The resource quota and the namespaces that it applies to. */
   spec: NamespaceSpec;
-  /** Whether it could be set up. */
+  /** Any errors from applying the quota. */
   status: ResourceStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a namespace may use. Mirrors `v1ClusterNamespaceResourceAllocation`. */
+/** The CPU, memory and GPU limits for a namespace. Mirrors `v1ClusterNamespaceResourceAllocation`. */
 export interface NamespaceResources {
-  /** CPU cores. */
+  /** Maximum number of CPU cores. */
   cpu_cores: number;
-  /** GPUs. */
+  /** The GPU limit. */
   gpu: GpuLimit | null;
-  /** Memory, in MiB. */
+  /** Maximum memory, in MiB. */
   memory_mib: number;
 }
 
-/** Which namespaces are meant, and what they may use. Mirrors `v1ClusterNamespaceSpec`. */
+/** A resource quota and the namespaces that it applies to. Mirrors `v1ClusterNamespaceSpec`. */
 export interface NamespaceSpec {
   /** Whether the name is a regular expression. */
   is_regex: boolean;
-  /** What it belongs to. */
+  /** The resource that the namespace belongs to. */
   related_object: Reference | null;
-  /** What they may use. */
+  /** The CPU, memory and GPU limits. */
   resources: NamespaceResources | null;
 }
 
-/** The limits of all namespaces of a cluster. Mirrors `v1ClusterNamespaceResourcesUpdateEntity`. */
+/** The resource quotas for all namespaces of a cluster. Mirrors `v1ClusterNamespaceResourcesUpdateEntity`. */
 export interface NamespacesOptions {
-  /** The limits; none removes all. */
+  /** The complete list of namespace quotas. An empty list removes all quotas. */
   namespaces?: Many<NamespaceOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -6,307 +6,321 @@ import type { Machine, MachineFilter } from './machine.js';
 import type { Reference } from './metadata.js';
 
 /**
- * A processor architecture. Mirrors `v1ArchType`.
+ * A CPU architecture. Mirrors `v1ArchType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const Architecture = {
-  /** x86-64. */
+  /** The 64-bit x86 architecture. */
   Amd64: 'amd64',
-  /** ARM, 64 bits. */
+  /** The 64-bit ARM architecture. */
   Arm64: 'arm64',
 } as const;
 export type Architecture = (typeof Architecture)[keyof typeof Architecture];
 
 /**
- * Whether a worker pool may stay on an older Kubernetes. Mirrors `skipK8sUpgrade`.
+ * Whether a worker pool skips Kubernetes upgrades. Mirrors `skipK8sUpgrade`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const SkipKubernetesUpgrade = {
-  /** The pool stays as it is. */
+  /** The pool keeps its current Kubernetes version. */
   Enabled: 'enabled',
-  /** The pool follows the control plane. */
+  /** The pool is upgraded together with the control plane. */
   Disabled: 'disabled',
 } as const;
 export type SkipKubernetesUpgrade = (typeof SkipKubernetesUpgrade)[keyof typeof SkipKubernetesUpgrade];
 
 /**
- * What a taint does. Mirrors `v1Taint.effect`.
+ * The effect of a Kubernetes taint. Mirrors `v1Taint.effect`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const TaintEffect = {
-  /** No new pods. */
+  /** New pods are not scheduled on the node unless they tolerate the taint. */
   NoSchedule: 'NoSchedule',
-  /** Preferably no new pods. */
+  /** The scheduler avoids the node for pods that do not tolerate the taint. */
   PreferNoSchedule: 'PreferNoSchedule',
-  /** No pods. */
+  /** Pods that do not tolerate the taint are evicted and are not scheduled on the node. */
   NoExecute: 'NoExecute',
 } as const;
 export type TaintEffect = (typeof TaintEffect)[keyof typeof TaintEffect];
 
 /**
- * How the nodes of a pool are replaced. Mirrors `v1UpdateStrategy.type`.
+ * The rolling update strategy of a node pool. Mirrors `v1UpdateStrategy.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const UpdateStrategyType = {
-  /** Expand first: one more node, then one less. Needs a spare machine. */
+  /** Expand First: adds a new node before removing an old one. Requires a spare machine. */
   ExpandFirst: 'RollingUpdateScaleOut',
-  /** Contract first: one node less, then one more. */
+  /** Contract First: removes an old node before adding a new one. */
   ContractFirst: 'RollingUpdateScaleIn',
-  /** As `max_surge` and `max_unavailable` say. */
+  /** A custom strategy that uses `max_surge` and `max_unavailable`. */
   Custom: 'OverrideScaling',
 } as const;
 export type UpdateStrategyType = (typeof UpdateStrategyType)[keyof typeof UpdateStrategyType];
 
-/** What a machine must have at least. Mirrors `v1MaasInstanceType`. */
+/** The minimum CPU, memory and disk that a machine must have. Mirrors `v1MaasInstanceType`. */
 export interface InstanceType {
-  /** CPU cores. */
+  /** Minimum number of CPU cores. */
   min_cpu: number | null;
-  /** Memory, in MiB. */
+  /** Minimum memory, in MiB. */
   min_memory_mib: number | null;
-  /** Disk, in GiB. */
+  /** Minimum disk size, in GiB. */
   min_disk_gib: number | null;
 }
 
-/** The addresses that the nodes of a pool get. Mirrors `v1IPPool`. */
+/** The address ranges and network settings for the nodes of a pool. Mirrors `v1IPPool`. */
 export interface NetworkAddresses {
-  /** The network's gateway. */
+  /** The IP address of the network's default gateway. */
   gateway: string;
-  /** The DNS servers. */
+  /** The DNS servers for the nodes. */
   nameserver: NameServers | null;
-  /** The ranges. */
+  /** The IP address ranges. */
   pools: IpRange[];
-  /** The length of the network's prefix, e.g. 24. */
+  /** The network prefix length, such as 24. */
   prefix: number;
-  /** The uid. */
+  /** The UID of the IP pool. */
   uid: string;
 }
 
-/** A node pool as it is. Mirrors `v1MaasMachinePoolConfig`. */
+/**
+ * The current configuration of a node pool: a group of nodes with the same role and machine requirements. Mirrors
+ * `v1MaasMachinePoolConfig`.
+ */
 export interface NodePool {
-  /** The name; unique in the cluster. */
+  /** The name of the node pool. Unique within the cluster. */
   name: string;
-  /** The number of nodes that it is to have. */
+  /** The desired number of nodes. */
   size: number;
-  /** The least nodes, for autoscaling. */
+  /** Minimum number of nodes when autoscaling. */
   min_size: number | null;
-  /** The most nodes, for autoscaling. */
+  /** Maximum number of nodes when autoscaling. */
   max_size: number | null;
-  /** Whether its nodes are the control plane. */
+  /** Whether this is the control plane pool. */
   is_control_plane: boolean;
-  /** Whether the control plane takes workloads. */
+  /** Whether control plane nodes also run workloads. */
   workers_on_control_plane: boolean;
-  /** Labels of the pool itself, e.g. `control-plane` or `worker`. */
+  /** The labels of the pool itself (not of its nodes), such as `control-plane` or `worker`. */
   labels: string[];
-  /** What a machine must have. */
+  /** The minimum CPU, memory and disk for each machine. */
   instance_type: InstanceType;
-  /** The resource pool in MAAS. */
+  /** The MAAS resource pool to allocate machines from. */
   resource_pool: string;
-  /** The availability zones in MAAS. */
+  /** The MAAS availability zones to allocate machines from. */
   azs: string[];
-  /** The tags in MAAS, all of which a machine must have. */
+  /** The MAAS tags that each machine must have. All must match. */
   tags: string[];
-  /** Whether its nodes are LXD machines. */
+  /** Whether the nodes are LXD virtual machines. */
   use_lxd_vm: boolean;
-  /** The network, with fixed addresses. */
+  /** The network settings, for nodes with static IP addresses. */
   network: NodePoolNetwork | null;
-  /** How nodes are replaced. */
+  /** The rolling update strategy. */
   update_strategy: UpdateStrategy | null;
-  /** How long a node must be ready before the next one is replaced, in seconds. */
+  /** How long a new node must be ready before the next node is replaced, in seconds. */
   node_repave_interval: number | null;
-  /** Whether the pool may stay on an older Kubernetes. */
+  /** Whether the pool skips Kubernetes upgrades. */
   skip_kubernetes_upgrade: SkipKubernetesUpgrade | null;
-  /** Taints of the nodes. */
+  /** The Kubernetes taints to apply to the nodes. */
   taints: Taint[];
-  /** Labels of the nodes. */
+  /** The Kubernetes labels to apply to the nodes. */
   additional_labels: Record<string, string>;
-  /** Annotations of the nodes. */
+  /** The Kubernetes annotations to apply to the nodes. */
   additional_annotations: Record<string, string>;
-  /** Tags of the resources. */
+  /** Additional tags for the pool's cloud resources. */
   additional_tags: Record<string, string>;
-  /** Properties of the machines. */
+  /** The properties of the pool's machines, such as the CPU architecture. */
   machine_pool_properties: NodePoolProperties | null;
-  /** YAML in place of the pack's settings of kubeadm. */
+  /** YAML that overrides the kubeadm settings of the Kubernetes pack. */
   override_kubeadm_configuration: string | null;
-  /** YAML that overrides settings of Cluster API. */
+  /** YAML that overrides Cluster API settings. */
   cluster_api_configuration: string | null;
-  /** YAML that overrides when a node counts as failed. */
+  /** YAML that overrides the machine health check settings. */
   health_check_configuration: string | null;
 }
 
-/** A network with fixed addresses. Mirrors `v1MaasNetworkConfig`. */
+/** The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfig`. */
 export interface NodePoolNetwork {
   /** The network's name. */
   network_name: string;
-  /** The IP pool that the addresses come from. */
+  /** The IP pool that provides the addresses. */
   parent_pool_ref: Reference | null;
-  /** Whether addresses are fixed. */
+  /** Whether nodes get static IP addresses. */
   static_ip: boolean;
-  /** The addresses. */
+  /** The address ranges and network settings. */
   ip_pool: NetworkAddresses | null;
 }
 
-/** A network with fixed addresses. Mirrors `v1MaasNetworkConfigEntity`. */
+/** The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfigEntity`. */
 export interface NodePoolNetworkOptions {
   /** The network's name. */
   name: string;
-  /** The gateway's IP pool that the addresses come from. */
+  /** The UID of the gateway's IP pool that provides the addresses. */
   ip_pool_uid?: string | undefined;
-  /** Whether addresses are fixed. */
+  /** Whether nodes get static IP addresses. */
   static_ip?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A node pool as it is to be. Mirrors `v1MaasMachinePoolConfigEntity`. */
+/**
+ * The desired configuration of a node pool.
+ *
+ * Create the options for a control plane pool or a worker pool, and then add machine requirements and an update
+ * strategy.
+ *
+ * Mirrors `v1MaasMachinePoolConfigEntity`.
+ */
 export interface NodePoolOptions {
-  /** The name; unique in the cluster. */
+  /** The name of the node pool. Unique within the cluster. */
   name: string;
   /** The number of nodes. Required. */
   size?: number | undefined;
-  /** The least nodes, for autoscaling. */
+  /** Minimum number of nodes when autoscaling. */
   min_size?: number | undefined;
-  /** The most nodes, for autoscaling. */
+  /** Maximum number of nodes when autoscaling. */
   max_size?: number | undefined;
-  /** Whether its nodes are the control plane. */
+  /** Whether this is the control plane pool. */
   control_plane?: boolean | undefined;
-  /** Whether the control plane takes workloads; without effect on other pools. */
+  /** Whether control plane nodes also run workloads. Ignored for worker pools. */
   workers_on_control_plane?: boolean | undefined;
-  /** Labels of the pool itself. By default `control-plane` or `worker`. */
+  /** The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`. */
   labels?: Many<string> | undefined;
-  /** CPU cores that a machine must have at least. */
+  /** Minimum number of CPU cores for each machine. */
   min_cpu?: number | undefined;
-  /** Memory that a machine must have at least, in MiB. */
+  /** Minimum memory for each machine, in MiB. */
   min_memory_mib?: number | undefined;
-  /** Disk that a machine must have at least, in GiB. */
+  /** Minimum disk size for each machine, in GiB. */
   min_disk_gib?: number | undefined;
-  /** The resource pool in MAAS; the empty text lets machines of all pools through. */
+  /** The MAAS resource pool to allocate machines from. An empty string means any resource pool. */
   resource_pool: string;
-  /** The availability zones in MAAS. */
+  /** The MAAS availability zones to allocate machines from. */
   zones?: Many<string> | undefined;
-  /** The tags in MAAS, all of which a machine must have. */
+  /** The MAAS tags that each machine must have. All must match. */
   tags?: Many<string> | undefined;
-  /** Whether its nodes are LXD machines. */
+  /** Whether the nodes are LXD virtual machines. */
   use_lxd_vm?: boolean | undefined;
-  /** The network, with fixed addresses. */
+  /** The network settings, for nodes with static IP addresses. */
   network?: NodePoolNetworkOptions | undefined;
-  /** How nodes are replaced. By default expand first. */
+  /** The rolling update strategy. Default: Expand First. */
   update_strategy?: UpdateStrategyType | undefined;
-  /** The most extra nodes while nodes are replaced, for `Custom`: a number or a percentage. */
+  /** Maximum number or percentage of extra nodes during an update. `Custom` strategy only. */
   max_surge?: string | undefined;
-  /** The most missing nodes while nodes are replaced, for `Custom`: a number or a percentage. */
+  /** Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only. */
   max_unavailable?: string | undefined;
-  /** How long a node must be ready before the next one is replaced, in seconds. Worker pools only. */
+  /** How long a new node must be ready before the next node is replaced, in seconds. Worker pools only. */
   node_repave_interval?: number | undefined;
-  /** Whether the pool may stay on an older Kubernetes. Worker pools only. */
+  /** Whether the pool skips Kubernetes upgrades. Worker pools only. */
   skip_kubernetes_upgrade?: SkipKubernetesUpgrade | undefined;
-  /** Taints of the nodes. */
+  /** The Kubernetes taints to apply to the nodes. */
   taints?: Many<TaintOptions> | undefined;
-  /** Labels of the nodes. */
+  /** The Kubernetes labels to apply to the nodes. */
   node_labels?: Record<string, string> | undefined;
-  /** Annotations of the nodes. Whether they work on MAAS depends on the server. */
+  /** The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette version. */
   node_annotations?: Record<string, string> | undefined;
-  /** Tags of the resources. */
+  /** Additional tags for the pool's cloud resources. */
   resource_tags?: Record<string, string> | undefined;
-  /** The architecture. By default `amd64`. */
+  /** The CPU architecture of the machines. Default: `amd64`. */
   architecture?: Architecture | undefined;
   /**
-   * YAML in place of the pack's settings of kubeadm. Worker pools only; whether it works on MAAS depends on the
-   * server.
+   * YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only. Support on MAAS depends on
+   * the Palette version.
    */
   kubeadm_configuration?: string | undefined;
-  /** YAML that overrides settings of Cluster API. Newer servers only. */
+  /** YAML that overrides Cluster API settings. Requires a recent Palette version. */
   cluster_api_configuration?: string | undefined;
-  /** YAML that overrides when a node counts as failed. Newer servers only. */
+  /** YAML that overrides the machine health check settings. Requires a recent Palette version. */
   health_check_configuration?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** Properties of a pool's machines. Mirrors `v1MachinePoolProperties`. */
 export interface NodePoolProperties {
-  /** The architecture. */
+  /** The CPU architecture of the machines. */
   arch_type: Architecture | null;
 }
 
-/** A taint. Mirrors `v1Taint`. */
+/** A Kubernetes node taint. Mirrors `v1Taint`. */
 export interface Taint {
-  /** The key. */
+  /** The key of the taint. */
   key: string;
-  /** The value. */
+  /** The value of the taint. */
   value: string;
-  /** What it does. */
+  /** The effect of the taint on pods that do not tolerate it. */
   effect: TaintEffect | null;
-  /** When it was added. */
+  /** When the taint was added. */
   time_added: string | null;
 }
 
-/** A taint. Mirrors `v1Taint`. */
+/** A Kubernetes node taint. Mirrors `v1Taint`. */
 export interface TaintOptions {
-  /** The key. */
+  /** The key of the taint. */
   key: string;
-  /** The value. */
+  /** The value of the taint. */
   value?: string | undefined;
-  /** What it does. */
+  /** The effect of the taint on pods that do not tolerate it. */
   effect?: TaintEffect | undefined;
-  /** When it was added. */
+  /** When the taint was added. */
   time_added?: string | Date | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How nodes are replaced. Mirrors `v1UpdateStrategy`. */
+/** The rolling update strategy of a node pool, with its limits. Mirrors `v1UpdateStrategy`. */
 export interface UpdateStrategy {
-  /** Which way. */
+  /** The strategy: Expand First, Contract First or custom. */
   kind: UpdateStrategyType | null;
-  /** The most extra nodes: a number or a percentage. For `Custom` only. */
+  /** Maximum number or percentage of extra nodes during an update. `Custom` strategy only. */
   max_surge: string | null;
-  /** The most missing nodes: a number or a percentage. For `Custom` only. */
+  /** Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only. */
   max_unavailable: string | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: UpdateStrategyType | null;
 }
 
-/** One node pool, by the uid of its cluster's cloud configuration and its name. */
+/**
+ * Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+ *
+ * Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+ */
 export class NodePoolHandle extends Calls {
   /** The cloud config uid. */
   declare readonly cloud_config_uid: string;
   /** The pool. */
   declare readonly pool: string;
 
-  /** The same as `cloud_config_uid`. */
+  /** Alias of `cloud_config_uid`. */
   get cloudConfigUid(): string {
     return this.cloud_config_uid;
   }
 
   /**
-   * The pool, read from the cloud configuration: the API has no call for one pool.
+   * Gets the node pool. It is read from the cloud configuration, because the API has no endpoint for a single pool.
    *
-   * @throws `NOT_FOUND` if the cluster has no such pool, and as any call.
+   * @throws `NOT_FOUND` if the cluster has no such pool.
    */
   async get(call?: CallOptions): Promise<NodePool> {
     return this._value('NodePoolHandle.get', {}, {}, call);
   }
 
   /**
-   * Replaces the whole pool: what the options leave out is reset, so say again what is to stay of what
-   * `NodePoolHandle.get` shows.
+   * Replaces the whole node pool. Fields that you omit are reset, so start from the values that `NodePoolHandle.get`
+   * returns.
    *
-   * Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+   * Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
    *
-   * @throws `STATE_CONFLICT` while the cluster is being provisioned, and as any call.
+   * @throws `STATE_CONFLICT` while the cluster is being provisioned.
    */
   async update(options: NodePoolOptions & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('NodePoolHandle.update', {}, options, call);
   }
 
   /**
-   * Removes the pool and releases its machines. The control plane cannot be removed.
+   * Deletes the node pool and releases its machines. The control plane pool cannot be deleted.
    *
-   * Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+   * Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
    *
    * @throws `NOT_FOUND` if there is no such node pool.
    */
@@ -315,18 +329,18 @@ export class NodePoolHandle extends Calls {
   }
 
   /**
-   * Sets the number of nodes and leaves everything else as it is.
+   * Scales the node pool to `size` nodes without changing other settings.
    *
-   * @throws As `NodePoolHandle.get` and `NodePoolHandle.update`.
+   * @throws The same errors as `NodePoolHandle.get` and `NodePoolHandle.update`.
    */
   async resize(size: number, call?: CallOptions): Promise<void> {
     await this._value('NodePoolHandle.resize', { size }, {}, call);
   }
 
   /**
-   * The pool's machines, page by page.
+   * Lists the machines in the node pool, one page at a time.
    *
-   * Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
+   * Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -335,21 +349,21 @@ export class NodePoolHandle extends Calls {
   }
 
   /**
-   * One machine.
+   * Gets a machine in the node pool.
    *
-   * Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+   * Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
    *
-   * @throws `NOT_FOUND` and as any call.
+   * @throws `NOT_FOUND` if the machine does not exist.
    */
   async machine(uid: string | Pick<Machine, 'metadata'>, call?: CallOptions): Promise<Machine> {
     return this._value('NodePoolHandle.machine', { uid }, {}, call);
   }
 
   /**
-   * Removes one chosen machine. The pool's size stays: another machine takes its place unless the pool is made
-   * smaller first.
+   * Deletes one machine from the node pool. The pool size does not change, so Palette replaces the machine unless
+   * you scale the pool down first.
    *
-   * Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+   * Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
@@ -357,28 +371,25 @@ export class NodePoolHandle extends Calls {
     await this._value('NodePoolHandle.delete_machine', { uid }, {}, call);
   }
 
-  /**
-   * Keeps new pods off a machine and moves the others away; see `NodePoolHandle.waitMaintenance`.
-   *
-   * @throws As any call.
-   */
+  /** Cordons a machine, which also drains its pods. Use `NodePoolHandle.waitMaintenance` to wait for the result. */
   async cordonMachine(uid: string | Pick<Machine, 'metadata'>, call?: CallOptions): Promise<void> {
     await this._value('NodePoolHandle.cordon_machine', { uid }, {}, call);
   }
 
   /**
-   * Lets pods return to a machine; see `NodePoolHandle.waitMaintenance`.
-   *
-   * @throws As any call.
+   * Uncordons a machine so that pods can be scheduled on it again. Use `NodePoolHandle.waitMaintenance` to wait for
+   * the result.
    */
   async uncordonMachine(uid: string | Pick<Machine, 'metadata'>, call?: CallOptions): Promise<void> {
     await this._value('NodePoolHandle.uncordon_machine', { uid }, {}, call);
   }
 
   /**
-   * Waits until the last `NodePoolHandle.cordonMachine` or `NodePoolHandle.uncordonMachine` is carried out.
+   * Waits until a cordon or uncordon operation has finished. See `NodePoolHandle.cordonMachine` and
+   * `NodePoolHandle.uncordonMachine`.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitMaintenance(uid: string | Pick<Machine, 'metadata'>, wait?: WaitOptions): Promise<Machine> {
     return this._wait('NodePoolHandle.wait_maintenance', { uid }, {}, wait);

@@ -4,126 +4,132 @@ import { type CallOptions, Calls, type Pages, definite } from '../calls.js';
 import type { Metadata, Reference } from './metadata.js';
 
 /**
- * What a notification asks for. Mirrors `v1NotificationAction.actionType`.
+ * The action that a notification requests. Mirrors `v1NotificationAction.actionType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const NotificationActionType = {
-  /** To update packs. */
+  /** Update the packs. */
   UpdatePacks: 'NotifyActionPacksUpdate',
-  /** To update a profile. */
+  /** Update a cluster profile. */
   UpdateProfile: 'NotifyActionClusterProfileUpdate',
-  /** To read a registry again. */
+  /** Synchronize a pack registry. */
   UpdateRegistry: 'NotifyActionPackRegistryUpdate',
-  /** To update a cluster. */
+  /** Update a cluster. */
   UpdateCluster: 'NotifyActionClusterUpdate',
-  /** Nothing. */
+  /** No action is needed. */
   None: 'NotifyActionNone',
 } as const;
 export type NotificationActionType = (typeof NotificationActionType)[keyof typeof NotificationActionType];
 
 /**
- * What a notification is about. Mirrors `v1Notification.type`.
+ * The subject of a notification. Mirrors `v1Notification.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const NotificationType = {
-  /** Newer packs. */
+  /** Newer pack versions are available. */
   PackUpdate: 'NotificationPackUpdate',
-  /** A registry that has newer packs. */
+  /** A registry has newer packs. */
   RegistryUpdate: 'NotificationPackRegistryUpdate',
-  /** Nothing in particular. */
+  /** The notification has no specific subject. */
   None: 'NotificationNone',
 } as const;
 export type NotificationType = (typeof NotificationType)[keyof typeof NotificationType];
 
-/** Something that waits for a decision. Mirrors `v1Notification`. */
+/** A Palette notification that may need a decision, such as a pack update. Mirrors `v1Notification`. */
 export interface Notification {
-  /** What it asks for. */
+  /** The action that the notification requests. */
   action: NotificationAction | null;
-  /** Name and uid. */
+  /** The notification's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it belongs to. */
+  /** The resource that the notification belongs to. */
   related_object: Reference | null;
-  /** Who says so. */
+  /** The component that reported the notification. */
   source: NotificationSource | null;
-  /** What it is about. */
+  /** The subject of the notification. */
   kind: NotificationType | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: NotificationType | null;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a notification asks for. Mirrors `v1NotificationAction`. */
+/** The action that a notification requests, and its status. Mirrors `v1NotificationAction`. */
 export interface NotificationAction {
-  /** Whether it has been seen. */
+  /** Whether the notification has been acknowledged. */
   is_seen: boolean;
-  /** What to do, for people. */
+  /** A human-readable description of the requested action. */
   message: string;
-  /** What to do. */
+  /** The type of the requested action. */
   kind: NotificationActionType | null;
-  /** What it is about, by kind. */
+  /** The events that triggered the notification, grouped by kind. */
   events: Record<string, Record<string, string>>;
-  /** Whether it is settled. */
+  /** Whether the notification has been resolved. */
   is_done: boolean;
-  /** Whether it only informs. */
+  /** Whether the notification is only informational. */
   is_info: boolean;
-  /** The address to go on at. */
+  /** A link to the page where you can take the action. */
   link: string;
 }
 
-/** Which notifications of a cluster to list, and in which order. */
+/** Filter and sort options for listing a cluster's notifications. */
 export interface NotificationFilter {
-  /** Settled ones, or those that wait. By default both. */
+  /** Whether to list only resolved (true) or only open (false) notifications. Default: both. */
   is_done?: boolean;
-  /** A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks. */
+  /**
+   * A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or `OR`, without
+   * spaces.
+   */
   filters?: string;
-  /** An order like `metadata.creationTimestamp=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which notifications of the whole scope to list, and in which order. */
+/** Filter and sort options for listing all notifications in the project or tenant. */
 export interface NotificationSearch {
-  /** A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks. */
+  /**
+   * A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or `OR`, without
+   * spaces.
+   */
   filters?: string;
-  /** An order like `metadata.creationTimestamp=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who tells. Mirrors `v1NotificationSource`. */
+/** The component that raised a notification. Mirrors `v1NotificationSource`. */
 export interface NotificationSource {
-  /** The component. */
+  /** The name of the reporting component. */
   component: string;
 }
 
-/** What waits for a decision, in the whole scope. */
+/** Manages the notifications in the client's project or tenant. */
 export class Notifications extends Calls {
   /**
-   * The notifications, page by page.
+   * Lists the notifications, one page at a time.
    *
-   * Mirrors `GET /v1/notifications/`.
+   * Calls `GET /v1/notifications/`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: NotificationSearch & CallOptions, call?: CallOptions): Pages<Notification> {
     return this._pages('Notifications.list', {}, () => definite(filter), call);
   }
 
   /**
-   * Marks one as seen.
+   * Marks a notification as acknowledged.
    *
-   * Mirrors `PATCH /v1/notifications/{uid}/ack`.
+   * Calls `PATCH /v1/notifications/{uid}/ack`.
    *
    * @throws `NOT_FOUND` if there is no such notification.
    */
@@ -132,9 +138,9 @@ export class Notifications extends Calls {
   }
 
   /**
-   * Marks one as settled.
+   * Marks a notification as resolved.
    *
-   * Mirrors `PATCH /v1/notifications/{uid}/done`.
+   * Calls `PATCH /v1/notifications/{uid}/done`.
    *
    * @throws `NOT_FOUND` if there is no such notification.
    */

@@ -6,152 +6,155 @@ import type { Metadata } from './metadata.js';
 import type { RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
 
 /**
- * What an OCI registry holds. Mirrors `v1BasicOciRegistrySpec.providerType`.
+ * The type of content in an OCI registry. Mirrors `v1BasicOciRegistrySpec.providerType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const OciContent = {
-  /** Helm charts. */
+  /** The registry contains Helm charts. */
   Helm: 'helm',
-  /** Packs. */
+  /** The registry contains Palette packs. */
   Pack: 'pack',
-  /** Zarf packages. */
+  /** The registry contains Zarf packages. */
   Zarf: 'zarf',
 } as const;
 export type OciContent = (typeof OciContent)[keyof typeof OciContent];
 
-/** An OCI registry with a name and a password. Mirrors `v1BasicOciRegistry`. */
+/** An OCI registry that uses basic authentication (username and password). Mirrors `v1BasicOciRegistry`. */
 export interface BasicOciRegistry {
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The OCI registry's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the OCI registry. */
   spec: BasicOciRegistrySpec;
-  /** How it is. */
+  /** The current status of the OCI registry. */
   status: OciRegistryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** An OCI registry to try. Mirrors `v1BasicOciRegistrySpec`. */
+/** The OCI registry settings to validate. Mirrors `v1BasicOciRegistrySpec`. */
 export interface BasicOciRegistryCheck {
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuthOptions;
-  /** The path of the content below the base path. */
+  /** The path of the registry's content, relative to the base path. */
   base_content_path?: string | undefined;
-  /** The path below the endpoint. */
+  /** The base path of the registry, relative to its endpoint. */
   base_path?: string | undefined;
-  /** Whether it holds the manifest of Palette's own packs. */
+  /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest?: boolean | undefined;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether its packs are read in advance. */
+  /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported?: boolean | undefined;
-  /** What it holds. */
+  /** The type of content in the registry: Helm charts, packs or Zarf packages. */
   provider_type?: OciContent | undefined;
-  /** Whom it belongs to. */
+  /** The scope that owns the OCI registry, such as `project`, `tenant` or `system`. */
   scope?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An OCI registry with a name and a password, as it is to be. Mirrors `v1BasicOciRegistry`. */
+/** The desired configuration of an OCI registry that uses basic authentication. Mirrors `v1BasicOciRegistry`. */
 export interface BasicOciRegistryOptions {
-  /** Annotations. */
+  /** The annotations of the OCI registry. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the OCI registry. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the OCI registry. */
   name: string;
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuthOptions;
-  /** The path of the content below the base path. */
+  /** The path of the registry's content, relative to the base path. */
   base_content_path?: string | undefined;
-  /** The path below the endpoint. */
+  /** The base path of the registry, relative to its endpoint. */
   base_path?: string | undefined;
-  /** Whether it holds the manifest of Palette's own packs. */
+  /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest?: boolean | undefined;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether its packs are read in advance. */
+  /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported?: boolean | undefined;
-  /** What it holds. */
+  /** The type of content in the registry: Helm charts, packs or Zarf packages. */
   provider_type?: OciContent | undefined;
-  /** Whom it belongs to. */
+  /** The scope that owns the OCI registry, such as `project`, `tenant` or `system`. */
   scope?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Where such a registry is. Mirrors `v1BasicOciRegistrySpec`. */
+/**
+ * The endpoint and credentials of an OCI registry that uses basic authentication. Mirrors
+ * `v1BasicOciRegistrySpec`.
+ */
 export interface BasicOciRegistrySpec {
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuth | null;
-  /** The path of the content below the base path. */
+  /** The path of the registry's content, relative to the base path. */
   base_content_path: string;
-  /** The path below the endpoint. */
+  /** The base path of the registry, relative to its endpoint. */
   base_path: string;
-  /** Whether it holds the manifest of Palette's own packs. */
+  /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest: boolean;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether its packs are read in advance. */
+  /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported: boolean;
-  /** What it holds. */
+  /** The type of content in the registry: Helm charts, packs or Zarf packages. */
   provider_type: OciContent | null;
-  /** The registry's uid. */
+  /** The UID of the registry. */
   registry_uid: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the OCI registry, such as `project`, `tenant` or `system`. */
   scope: string;
 }
 
-/** An OCI registry in a list. Mirrors `v1OciRegistry`. */
+/** A summary of an OCI registry, as returned by list calls. Mirrors `v1OciRegistry`. */
 export interface OciRegistry {
-  /** Name and uid. */
+  /** The OCI registry's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the OCI registry. */
   spec: OciRegistrySummarySpec;
-  /** How far it has been read. */
+  /** The synchronization status of the registry. */
   status: RegistrySummaryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** How far an OCI registry has been read. Mirrors `v1OciRegistryStatus`. */
+/** The synchronization status of an OCI registry. Mirrors `v1OciRegistryStatus`. */
 export interface OciRegistryStatus {
-  /** How far it has been read. */
+  /** The synchronization status of the registry. */
   sync: RegistrySync | null;
 }
 
-/** Where a listed OCI registry is. Mirrors `v1OciRegistrySpec`. */
+/** The endpoint, type and scope in an OCI registry summary. Mirrors `v1OciRegistrySpec`. */
 export interface OciRegistrySummarySpec {
-  /** Whether it holds the manifest of Palette's own packs. */
+  /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest: boolean;
-  /** The region. */
+  /** The default AWS region, for an ECR registry. */
   default_region: string;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private: boolean;
-  /** What it holds. */
+  /** The type of content in the registry: Helm charts, packs or Zarf packages. */
   provider_type: string;
-  /** How to log in: `basic` or `ecr`. */
+  /** The registry type: `basic` or `ecr`. */
   registry_type: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the OCI registry, such as `project`, `tenant` or `system`. */
   scope: string;
 }
 
-/** OCI registries with a name and a password. */
+/** Manages OCI registries that use basic authentication. */
 export class BasicOciRegistries extends Calls {
   /**
-   * One registry.
+   * Gets an OCI registry.
    *
-   * Mirrors `GET /v1/registries/oci/{uid}/basic`.
+   * Calls `GET /v1/registries/oci/{uid}/basic`.
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
@@ -160,22 +163,22 @@ export class BasicOciRegistries extends Calls {
   }
 
   /**
-   * Has the server try a registry. Nothing is stored.
+   * Validates a registry's endpoint and credentials without saving them.
    *
-   * Mirrors `POST /v1/registries/oci/basic/validate`.
+   * Calls `POST /v1/registries/oci/basic/validate`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async validate(registry: BasicOciRegistryCheck & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('BasicOciRegistries.validate', {}, registry, call);
   }
 
   /**
-   * Adds a registry and returns its uid.
+   * Adds a registry and returns its UID.
    *
-   * Mirrors `POST /v1/registries/oci/basic`.
+   * Calls `POST /v1/registries/oci/basic`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: BasicOciRegistryOptions & { skip_sync?: boolean | undefined } & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('BasicOciRegistries.create', {}, options, call);
@@ -184,7 +187,7 @@ export class BasicOciRegistries extends Calls {
   /**
    * Replaces a registry's settings.
    *
-   * Mirrors `PUT /v1/registries/oci/{uid}/basic`.
+   * Calls `PUT /v1/registries/oci/{uid}/basic`.
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
@@ -199,7 +202,7 @@ export class BasicOciRegistries extends Calls {
   /**
    * Removes a registry.
    *
-   * Mirrors `DELETE /v1/registries/oci/{uid}/basic`.
+   * Calls `DELETE /v1/registries/oci/{uid}/basic`.
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
@@ -208,9 +211,9 @@ export class BasicOciRegistries extends Calls {
   }
 
   /**
-   * Has the packs read again; see `BasicOciRegistries.waitSynced`.
+   * Starts synchronizing the registry's packs. Use `BasicOciRegistries.waitSynced` to wait for the result.
    *
-   * Mirrors `POST /v1/registries/oci/{uid}/basic/sync`.
+   * Calls `POST /v1/registries/oci/{uid}/basic/sync`.
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
@@ -219,9 +222,9 @@ export class BasicOciRegistries extends Calls {
   }
 
   /**
-   * How far the packs have been read.
+   * Gets the synchronization status of the registry.
    *
-   * Mirrors `GET /v1/registries/oci/{uid}/basic/sync/status`.
+   * Calls `GET /v1/registries/oci/{uid}/basic/sync/status`.
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
@@ -230,23 +233,24 @@ export class BasicOciRegistries extends Calls {
   }
 
   /**
-   * Waits until the packs have been read.
+   * Waits until the registry has finished synchronizing.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitSynced(uid: string | Pick<BasicOciRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('BasicOciRegistries.wait_synced', { uid }, {}, wait);
   }
 }
 
-/** OCI registries of every kind. */
+/** Lists OCI registries of all types. */
 export class OciRegistries extends Calls {
   /**
-   * All of them.
+   * Lists all OCI registries.
    *
-   * Mirrors `GET /v1/registries/oci/summary`.
+   * Calls `GET /v1/registries/oci/summary`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<OciRegistry>> {
     return this._list('OciRegistries.list', {}, {}, call);

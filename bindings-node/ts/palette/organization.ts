@@ -1,45 +1,45 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** How the users of an organization log in. Mirrors `v1LoginResponse`. */
+/** The login methods of an organization. Mirrors `v1LoginResponse`. */
 export interface LogInMethods {
-  /** The installation's name. */
+  /** The environment name of the Palette installation. */
   app_env: string;
-  /** `password` or `sso`. */
+  /** The authentication type: `password` or `sso`. */
   auth_type: string;
   /** The organization's name. */
   org_name: string;
-  /** Where to log in. */
+  /** The URL to redirect users to for login. */
   redirect_url: string;
-  /** The installation's domain. */
+  /** The root domain of the Palette installation. */
   root_domain: string;
-  /** The installation's mode, e.g. for FIPS. */
+  /** The security mode of the Palette installation, such as FIPS. */
   security_mode: string;
-  /** The providers that users can log in with. */
+  /** The single sign-on (SSO) providers that users can log in with. */
   sso_logins: SsoProvider[];
-  /** How many organizations there are. */
+  /** The number of organizations (tenants) in the installation. */
   total_tenants: number;
 }
 
-/** An organization. Mirrors `v1Organization`. */
+/** A Palette organization (tenant) and its login methods. Mirrors `v1Organization`. */
 export interface Organization {
-  /** How its users log in: `password` or `sso`. */
+  /** The authentication type: `password` or `sso`. */
   auth_type: string;
-  /** The name. */
+  /** The name of the organization. */
   name: string;
-  /** Where to log in. */
+  /** The URL to redirect users to for login. */
   redirect_url: string;
-  /** The providers that users can log in with. */
+  /** The single sign-on (SSO) providers that users can log in with. */
   sso_logins: SsoProvider[];
 }
 
-/** A provider that users can log in with. Mirrors `v1SsoLogin`. */
+/** A single sign-on (SSO) provider that users can log in with. Mirrors `v1SsoLogin`. */
 export interface SsoProvider {
-  /** The name for people. */
+  /** The display name of the SSO provider. */
   display_name: string;
-  /** The logo's address. */
+  /** The URL of the SSO provider's logo. */
   logo: string;
-  /** The name. */
+  /** The name of the SSO provider. */
   name: string;
-  /** Where to log in. */
+  /** The URL to redirect users to for login. */
   redirect_uri: string;
 }

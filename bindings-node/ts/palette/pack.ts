@@ -5,465 +5,474 @@ import type { Metadata, Reference } from './metadata.js';
 import type { Registry } from './registry.js';
 
 /**
- * The layer that a pack fills. Mirrors `v1PackLayer`.
+ * The layer of a cluster profile that a pack provides. Mirrors `v1PackLayer`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const PackLayer = {
-  /** Kernel. */
+  /** The kernel layer. */
   Kernel: 'kernel',
-  /** Operating system. */
+  /** The operating system layer. */
   Os: 'os',
-  /** Kubernetes. */
+  /** The Kubernetes layer. */
   Kubernetes: 'k8s',
-  /** Network. */
+  /** The network (CNI) layer. */
   Network: 'cni',
-  /** Storage. */
+  /** The storage (CSI) layer. */
   Storage: 'csi',
-  /** Anything above. */
+  /** An add-on on top of the infrastructure layers. */
   AddOn: 'addon',
 } as const;
 export type PackLayer = (typeof PackLayer)[keyof typeof PackLayer];
 
 /**
- * Where a pack comes from. Mirrors `v1PackType`.
+ * The source type of a pack. Mirrors `v1PackType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const PackType = {
-  /** A pack of Palette's own registries. */
+  /** A pack in Palette's native format. */
   Spectro: 'spectro',
   /** A Helm chart. */
   Helm: 'helm',
-  /** Manifests. */
+  /** A set of raw Kubernetes manifests. */
   Manifest: 'manifest',
   /** An OCI artifact. */
   Oci: 'oci',
 } as const;
 export type PackType = (typeof PackType)[keyof typeof PackType];
 
-/** A manifest of a pack on one cluster. Mirrors `v1ManifestRefUpdateEntity`. */
+/** A manifest that is attached to a pack on one cluster. Mirrors `v1ManifestRefUpdateEntity`. */
 export interface ManifestOptions {
   /** The manifest's name. */
   name: string;
-  /** Its uid. */
+  /** The UID of the manifest. */
   uid?: string | undefined;
-  /** Its content, in YAML. */
+  /** The manifest content, as YAML. */
   content?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A pack of a profile. Mirrors `v1PackRef` and `v1PackRefSummary`. */
+/**
+ * A pack: one layer of a cluster profile, such as the OS, Kubernetes or an add-on. Mirrors `v1PackRef` and
+ * `v1PackRefSummary`.
+ */
 export interface Pack {
-  /** The name, e.g. `kubernetes`. */
+  /** The name of the pack, such as `kubernetes`. */
   name: string;
-  /** The layer that it fills. */
+  /** The profile layer that the pack provides, such as `os`, `k8s` or `cni`. */
   layer: PackLayer | null;
-  /** Where it comes from. */
+  /** The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact. */
   kind: PackType | null;
-  /** The version. */
+  /** The version of the pack. */
   version: string;
-  /** The version's tag, which may move, e.g. `1.30.x`. */
+  /** The version tag, such as `1.30.x`. A tag can point to newer versions over time. */
   tag: string;
-  /** The uid in its registry. */
+  /** The UID of the pack in its registry. */
   pack_uid: string;
-  /** The registry. */
+  /** The UID of the registry that provides the pack. */
   registry_uid: string;
-  /** The digest. */
+  /** The content digest of the pack. */
   digest: string;
-  /** The values, in YAML. */
+  /** The pack's values, as YAML. */
   values: string;
-  /** Whether it can no longer be used. */
+  /** Whether the pack is invalid and can no longer be used. */
   is_invalid: boolean;
-  /** Why it can no longer be used. */
+  /** The reason why the pack is invalid. */
   invalid_reason: string;
-  /** The manifests that belong to it. */
+  /** The Kubernetes manifests attached to the pack. */
   manifests: Reference[];
-  /** Annotations. */
+  /** The annotations of the pack. */
   annotations: Record<string, string>;
-  /** The logo's address. */
+  /** The URL of the pack's logo. */
   logo: string;
-  /** Values by name that the registry needs. */
+  /** Named parameters that the registry needs for the pack. */
   params: Record<string, string>;
-  /** Ready-made values. */
+  /** Presets: predefined sets of values for the pack. */
   presets: PackPreset[];
-  /** The fields of its values. */
+  /** The schema of the pack's values. */
   schema: PackField[];
-  /** The registry's address. */
+  /** The address of the registry that provides the pack. */
   server: string;
-  /** The add-on's kind. */
+  /** The add-on category, such as `monitoring`. */
   addon_type: string;
-  /** The name for people. */
+  /** The display name of the pack. */
   display_name: string;
-  /** The logo's address. */
+  /** The URL of the pack's logo. */
   logo_url: string;
-  /** The add-on's kind, more closely. */
+  /** The add-on subcategory. */
   addon_sub_type: string;
-  /** The clouds, e.g. `maas` or `all`. */
+  /** The cloud types that the pack supports, such as `maas` or `all`. */
   cloud_types: string[];
-  /** When its support ends. */
+  /** The end-of-life date of the pack. */
   eol: string;
-  /** The group. */
+  /** The group that the pack belongs to. */
   group: string;
-  /** What can be asked of it. */
+  /** The pack's template, with its input and output parameters. */
   template: PackTemplate | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: PackType | null;
 }
 
-/** A pack that another one needs. Mirrors `v1PackDependency`. */
+/** A pack that another pack depends on. Mirrors `v1PackDependency`. */
 export interface PackDependency {
-  /** The layer that it fills. */
+  /** The profile layer that the pack provides, such as `os`, `k8s` or `cni`. */
   layer: string;
-  /** The name. */
+  /** The name of the dependency. */
   name: string;
-  /** Whether it cannot be changed. */
+  /** Whether the dependency is read-only. */
   read_only: boolean;
 }
 
-/** A pack with the registries that have it. Mirrors `v1PackMetadata`. */
+/** A pack and the registries that provide it. Mirrors `v1PackMetadata`. */
 export interface PackFamily {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The pack's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it is, and where it is to be had. */
+  /** The pack's details and the registries that provide it. */
   spec: PackFamilySpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a pack is, and where it is to be had. Mirrors `v1PackMetadataSpec`. */
+/** The details of a pack and the registries that provide it. Mirrors `v1PackMetadataSpec`. */
 export interface PackFamilySpec {
-  /** The add-on's kind, more closely. */
+  /** The add-on subcategory. */
   addon_sub_type: string;
-  /** The add-on's kind. */
+  /** The add-on category, such as `monitoring`. */
   addon_type: string;
-  /** The clouds, e.g. `maas` or `all`. */
+  /** The cloud types that the pack supports, such as `maas` or `all`. */
   cloud_types: string[];
-  /** The name for people. */
+  /** The display name of the pack. */
   display_name: string;
-  /** The group. */
+  /** The group that the pack belongs to. */
   group: string;
-  /** The layer that it fills. */
+  /** The profile layer that the pack provides, such as `os`, `k8s` or `cni`. */
   layer: PackLayer | null;
-  /** The name. */
+  /** The name of the pack. */
   name: string;
-  /** The registries that have it, with the newest version. */
+  /** The registries that provide the pack, each with its latest version. */
   registries: PackInRegistry[];
-  /** Where it comes from. */
+  /** The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact. */
   kind: PackType | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: PackType | null;
 }
 
-/** A field of a pack's values. Mirrors `v1PackSchema`. */
+/** The schema of one field in a pack's values. Mirrors `v1PackSchema`. */
 export interface PackField {
-  /** The format. */
+  /** The expected format of the value. */
   format: string;
-  /** Hints for people. */
+  /** Hints that help users fill in the field. */
   hints: string[];
-  /** The values to choose from. */
+  /** The allowed values. */
   list_options: string[];
-  /** The name. */
+  /** The name of the field. */
   name: string;
-  /** Whether it cannot be changed. */
+  /** Whether the field is read-only. */
   readonly: boolean;
-  /** What the value must match. */
+  /** A regular expression that the value must match. */
   regex: string;
   /** Whether a value is required. */
   required: boolean;
-  /** What kind of value it is. */
+  /** The data type of the value. */
   kind: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** Which packs to list, and in which order. */
+/** Filter and sort options for listing packs. */
 export interface PackFilter {
-  /** A condition like `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`; `AND` and `OR` stand without blanks. */
+  /**
+   * A Palette filter expression, such as `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`. Join conditions with
+   * `AND` or `OR`, without spaces.
+   */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A pack in one registry. Mirrors `v1RegistryPackMetadata`. */
+/** The latest version of a pack in one registry. Mirrors `v1RegistryPackMetadata`. */
 export interface PackInRegistry {
-  /** The annotations. */
+  /** The annotations of the pack. */
   annotations: Record<string, string>;
-  /** The uid of the newest version. */
+  /** The UID of the pack's latest version. */
   latest_pack_uid: string;
-  /** The newest version. */
+  /** The latest version of the pack. */
   latest_version: string;
-  /** The logo's address. */
+  /** The URL of the pack's logo. */
   logo_url: string;
   /** The registry's name. */
   name: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the registry, such as `tenant` or `system`. */
   scope: string;
-  /** The registry's uid. */
+  /** The UID of the registry. */
   uid: string;
 }
 
-/** The values of one pack on one cluster, in place of the profile's. Mirrors `v1PackValuesEntity`. */
+/** Cluster-specific values for one pack, which override the profile's values. Mirrors `v1PackValuesEntity`. */
 export interface PackOptions {
   /** The pack's name. */
   name: string;
-  /** The version's tag. */
+  /** The version tag of the pack. */
   tag?: string | undefined;
-  /** Where it comes from. */
+  /** The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact. */
   kind?: PackType | undefined;
-  /** The whole values, in YAML. */
+  /** The complete values of the pack, as YAML. */
   values?: string | undefined;
-  /** Manifests in place of the profile's. */
+  /** Manifests that override those in the profile. */
   manifests?: Many<ManifestOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Something that can be set in a pack. Mirrors `v1PackTemplateParameter`. */
+/** An input or output parameter of a pack template. Mirrors `v1PackTemplateParameter`. */
 export interface PackParameter {
-  /** What it is, for people. */
+  /** A description of the parameter. */
   description: string;
-  /** The name for people. */
+  /** The display name of the parameter. */
   display_name: string;
-  /** The format. */
+  /** The expected format of the value. */
   format: string;
-  /** Whether people do not see it. */
+  /** Whether the parameter is hidden in the Palette console. */
   hidden: boolean;
-  /** The values to choose from. */
+  /** The allowed values. */
   list_options: string[];
-  /** The name. */
+  /** The name of the parameter. */
   name: string;
-  /** Whether it may be left out. */
+  /** Whether the parameter is optional. */
   optional: boolean;
-  /** What to choose from. */
+  /** The choices available for the parameter. */
   options: Record<string, PackParameterChoice>;
-  /** Whether it cannot be changed. */
+  /** Whether the parameter is read-only. */
   read_only: boolean;
-  /** What the value must match. */
+  /** A regular expression that the value must match. */
   regex: string;
-  /** The key that it sets. */
+  /** The key in the pack's values that the parameter sets. */
   target_key: string;
-  /** What kind of value it is. */
+  /** The data type of the value. */
   kind: string;
-  /** The value. */
+  /** The value of the parameter. */
   value: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** A value to choose for something that can be set in a pack. Mirrors `v1PackTemplateParameterOption`. */
+/** One choice for a pack template parameter. Mirrors `v1PackTemplateParameterOption`. */
 export interface PackParameterChoice {
-  /** The packs that it needs. */
+  /** The packs that this choice depends on. */
   dependencies: PackDependency[];
-  /** What it is, for people. */
+  /** A description of the choice. */
   description: string;
-  /** The name for people. */
+  /** The display name of the choice. */
   label: string;
 }
 
-/** What can be set in a pack, and what it tells. Mirrors `v1PackTemplateParameters`. */
+/** The input and output parameters of a pack template. Mirrors `v1PackTemplateParameters`. */
 export interface PackParameters {
-  /** What can be set. */
+  /** The input parameters, which you can set. */
   inputs: PackParameter[];
-  /** What it tells. */
+  /** The output parameters, which the pack provides. */
   outputs: PackParameter[];
 }
 
-/** Ready-made values of a pack. Mirrors `v1PackPreset`. */
+/** A preset: a predefined set of values for a pack. Mirrors `v1PackPreset`. */
 export interface PackPreset {
-  /** The values that it sets, in YAML. */
+  /** The values that the preset adds, as YAML. */
   add: string;
-  /** The name for people. */
+  /** The display name of the preset. */
   display_name: string;
-  /** The group; one of each can be chosen. */
+  /** The preset group. Only one preset in each group can be selected. */
   group: string;
-  /** The name. */
+  /** The name of the preset. */
   name: string;
-  /** The keys that it removes. */
+  /** The keys that the preset removes from the values. */
   remove: string[];
 }
 
-/** A pack that another one needs. Mirrors `v1PackDependencyMeta`. */
+/** A pack that another pack depends on. Mirrors `v1PackDependencyMeta`. */
 export interface PackReference {
-  /** The name for people. */
+  /** The display name of the pack. */
   display_name: string;
-  /** The logo's address. */
+  /** The URL of the pack's logo. */
   logo_url: string;
-  /** The name. */
+  /** The name of the pack. */
   name: string;
-  /** The registry's uid. */
+  /** The UID of the registry. */
   registry_uid: string;
-  /** The uid. */
+  /** The UID of the pack. */
   uid: string;
-  /** The version. */
+  /** The version of the pack. */
   version: string;
 }
 
-/** Which packs to search for. Mirrors `v1PackFilterSpec`. */
+/** A filter for searching packs. Mirrors `v1PackFilterSpec`. */
 export interface PackSearch {
-  /** Exactly this name. */
+  /** Only results with exactly this name. */
   name?: string;
-  /** A part of the name. */
+  /** Only results whose name contains this text. */
   name_contains?: string;
-  /** A part of the name for people. */
+  /** Only packs whose display name contains this text. */
   display_name_contains?: string;
-  /** The layers that they fill. */
+  /** Only packs for these layers. */
   layers?: Many<PackLayer>;
-  /** Where they come from. */
+  /** Only packs of these types, such as Helm charts. */
   kinds?: Many<PackType>;
-  /** The clouds, e.g. `maas`. */
+  /** Only results for these cloud types, such as `maas`. */
   clouds?: Many<string>;
-  /** The registries' uids. */
+  /** Only packs in the registries with these UIDs. */
   registry_uids?: Many<string>;
-  /** The add-ons' kinds, e.g. `monitoring`. */
+  /** Only add-ons in these categories, such as `monitoring`. */
   addon_types?: Many<string>;
-  /** The add-ons' kinds, more closely. */
+  /** Only add-ons in these subcategories. */
   addon_sub_types?: Many<string>;
-  /** The states, e.g. `deprecated`. */
+  /** Only packs in these states, such as `deprecated`. */
   states?: Many<string>;
-  /** Who made them, e.g. `spectrocloud` or `community`. */
+  /** Only packs from these sources, such as `spectrocloud` or `community`. */
   sources?: Many<string>;
-  /** Those that follow FIPS, or the others. */
+  /** Whether to list only FIPS-compliant (true) or only non-compliant (false) packs. */
   is_fips?: boolean;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A version of a pack. Mirrors `v1PackTags`. */
+/** A version tag of a pack. Mirrors `v1PackTags`. */
 export interface PackTag {
-  /** The group. */
+  /** The group that the pack belongs to. */
   group: string;
-  /** The pack's uid. */
+  /** The UID of the pack. */
   pack_uid: string;
-  /** The tags of the versions below which it stands. */
+  /** The broader tags that include this version, such as `1.30.x`. */
   parent_tags: string[];
-  /** The tag. */
+  /** The version tag. */
   tag: string;
-  /** The version. */
+  /** The pack version that the tag refers to. */
   version: string;
 }
 
-/** What can be asked of a pack without its values being written by hand. Mirrors `v1PackTemplate`. */
+/**
+ * A pack template, which lets you configure a pack through parameters instead of raw YAML. Mirrors
+ * `v1PackTemplate`.
+ */
 export interface PackTemplate {
-  /** The manifest, in YAML. */
+  /** The template's manifest, as YAML. */
   manifest: string;
-  /** What can be asked of it. */
+  /** The input and output parameters of the template. */
   parameters: PackParameters | null;
-  /** The values, in YAML. */
+  /** The pack's values, as YAML. */
   values: string;
 }
 
 /** The values of one version of a pack. Mirrors `v1PackUidValues`. */
 export interface PackValues {
-  /** The annotations. */
+  /** The annotations of the pack. */
   annotations: Record<string, string>;
-  /** The packs that it needs. */
+  /** The packs that this version depends on. */
   dependencies: PackReference[];
-  /** The pack's uid. */
+  /** The UID of the pack. */
   pack_uid: string;
-  /** Ready-made values. */
+  /** Presets: predefined sets of values for the pack. */
   presets: PackPreset[];
-  /** What it is, in Markdown. */
+  /** The pack's README, in Markdown. */
   readme: string;
-  /** The fields of the values. */
+  /** The schema of the pack's values. */
   schema: PackField[];
-  /** What it consists of. */
+  /** The pack's template, with its input and output parameters. */
   template: PackTemplate | null;
-  /** The values, in YAML. */
+  /** The pack's values, as YAML. */
   values: string;
 }
 
 /** One version of a pack in a registry. Mirrors `v1PackSummary`. */
 export interface PackVersion {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The pack version's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the pack version. */
   spec: Pack;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which versions of a pack to answer. */
+/** A filter for listing the versions of a pack. */
 export interface PackVersionFilter {
-  /** The cloud, e.g. `maas`. */
+  /** Only versions for this cloud type, such as `maas`. */
   cloud?: string;
-  /** The layer. */
+  /** Only versions for this layer. */
   layer?: PackLayer;
-  /** The states, with commas. */
+  /** Only versions in these states, separated by commas. */
   states?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** All versions of a pack in a registry, with their values. Mirrors `v1PackTagEntity`. */
 export interface PackVersions {
-  /** The add-on's kind, more closely. */
+  /** The add-on subcategory. */
   addon_sub_type: string;
-  /** The add-on's kind. */
+  /** The add-on category, such as `monitoring`. */
   addon_type: string;
-  /** The clouds, e.g. `maas` or `all`. */
+  /** The cloud types that the pack supports, such as `maas` or `all`. */
   cloud_types: string[];
-  /** The name for people. */
+  /** The display name of the pack. */
   display_name: string;
-  /** The layer that it fills. */
+  /** The profile layer that the pack provides, such as `os`, `k8s` or `cni`. */
   layer: PackLayer | null;
-  /** The logo's address. */
+  /** The URL of the pack's logo. */
   logo_url: string;
-  /** The name. */
+  /** The name of the pack. */
   name: string;
-  /** The versions with their values. */
+  /** The values of each version of the pack. */
   pack_values: PackValues[];
-  /** The registry's uid. */
+  /** The UID of the registry. */
   registry_uid: string;
-  /** The versions. */
+  /** The available versions of the pack. */
   tags: PackTag[];
 }
 
-/** The packs of all registries. */
+/** Searches and reads the packs in all registries. */
 export class Packs extends Calls {
   /**
-   * Every version of every pack with its values, page by page.
+   * Lists every version of every pack with its values, one page at a time.
    *
-   * Mirrors `GET /v1/packs`.
+   * Calls `GET /v1/packs`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: PackFilter & CallOptions, call?: CallOptions): Pages<PackVersion> {
     return this._pages('Packs.list', {}, () => definite(filter), call);
   }
 
   /**
-   * The packs with the registries that have them, page by page.
+   * Searches for packs and the registries that provide them, one page at a time.
    *
-   * Mirrors `POST /v1/packs/search`.
+   * Calls `POST /v1/packs/search`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   search(filter?: PackSearch & CallOptions, call?: CallOptions): Pages<PackFamily> {
     return this._pages('Packs.search', {}, () => definite(filter), call);
   }
 
   /**
-   * One version of a pack with its values, by the uid of that version.
+   * Gets one version of a pack, including its values. Pass the UID of that version.
    *
-   * Mirrors `GET /v1/packs/{uid}`.
+   * Calls `GET /v1/packs/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such pack.
    */
@@ -472,9 +481,9 @@ export class Packs extends Calls {
   }
 
   /**
-   * What a pack is, in Markdown, by the uid of a version.
+   * Gets a pack's README, in Markdown. Pass the UID of a pack version.
    *
-   * Mirrors `GET /v1/packs/{uid}/readme`.
+   * Calls `GET /v1/packs/{uid}/readme`.
    *
    * @throws `NOT_FOUND` if there is no such pack.
    */
@@ -483,9 +492,9 @@ export class Packs extends Calls {
   }
 
   /**
-   * All versions of a pack in one registry, with their values.
+   * Gets all versions of a pack in one registry, including their values.
    *
-   * Mirrors `GET /v1/packs/{packName}/registries/{registryUid}`.
+   * Calls `GET /v1/packs/{packName}/registries/{registryUid}`.
    *
    * @throws `NOT_FOUND` if there is no such pack.
    */

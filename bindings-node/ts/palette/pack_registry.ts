@@ -5,98 +5,98 @@ import type { RegistryFilter, RegistrySummaryStatus } from './helm_registry.js';
 import type { Metadata } from './metadata.js';
 import type { RegistryAuth, RegistrySync } from './registry.js';
 
-/** A registry of packs. Mirrors `v1PackRegistry`. */
+/** A registry of packs in Palette's native format. Mirrors `v1PackRegistry`. */
 export interface PackRegistry {
-  /** The version of the resource's schema. */
+  /** The API version of the resource's schema. */
   api_version: string;
-  /** The kind of resource. */
+  /** The resource kind, as reported by Palette. */
   kind: string;
-  /** Name and uid. */
+  /** The pack registry's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the pack registry. */
   spec: PackRegistrySpec;
-  /** How it is. */
+  /** The current status of the pack registry. */
   status: PackRegistryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Where a registry of packs is. Mirrors `v1PackRegistrySpec`. */
+/** The endpoint and credentials of a pack registry. Mirrors `v1PackRegistrySpec`. */
 export interface PackRegistrySpec {
-  /** How to log in. */
+  /** The authentication settings for the registry. */
   auth: RegistryAuth | null;
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** The name. */
+  /** The name of the pack registry. */
   name: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private: boolean;
-  /** The registry's uid. */
+  /** The UID of the registry. */
   registry_uid: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the pack registry, such as `project`, `tenant` or `system`. */
   scope: string;
 }
 
-/** How far a registry of packs has been read. Mirrors `v1PackRegistryStatus`. */
+/** The synchronization status of a pack registry. Mirrors `v1PackRegistryStatus`. */
 export interface PackRegistryStatus {
-  /** How far it has been read. */
+  /** The synchronization status of the registry. */
   sync: RegistrySync | null;
 }
 
-/** A registry of packs in a list. Mirrors `v1PackRegistrySummary`. */
+/** A summary of a pack registry, as returned by list calls. Mirrors `v1PackRegistrySummary`. */
 export interface PackRegistrySummary {
-  /** Name and uid. */
+  /** The pack registry's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the pack registry. */
   spec: PackRegistrySummarySpec;
-  /** How far it has been read. */
+  /** The synchronization status of the registry. */
   status: RegistrySummaryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Where a listed registry of packs is. Mirrors `v1PackRegistrySpecSummary`. */
+/** The endpoint and scope in a pack registry summary. Mirrors `v1PackRegistrySpecSummary`. */
 export interface PackRegistrySummarySpec {
-  /** The address. */
+  /** The endpoint URL of the registry. */
   endpoint: string;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private: boolean;
-  /** Whom it belongs to. */
+  /** The scope that owns the pack registry, such as `project`, `tenant` or `system`. */
   scope: string;
 }
 
-/** Registries of packs. */
+/** Lists and synchronizes pack registries. */
 export class PackRegistries extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the pack registries, one page at a time.
    *
-   * Mirrors `GET /v1/registries/pack`.
+   * Calls `GET /v1/registries/pack`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<PackRegistry> {
     return this._pages('PackRegistries.list', {}, () => definite(filter), call);
   }
 
   /**
-   * All of them at a glance, page by page.
+   * Lists summaries of the pack registries, one page at a time.
    *
-   * Mirrors `GET /v1/registries/pack/summary`.
+   * Calls `GET /v1/registries/pack/summary`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   summaries(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<PackRegistrySummary> {
     return this._pages('PackRegistries.summaries', {}, () => definite(filter), call);
   }
 
   /**
-   * One registry.
+   * Gets a pack registry.
    *
-   * Mirrors `GET /v1/registries/pack/{uid}`.
+   * Calls `GET /v1/registries/pack/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such pack registry.
    */
@@ -105,9 +105,9 @@ export class PackRegistries extends Calls {
   }
 
   /**
-   * Has the packs read again; see `PackRegistries.waitSynced`.
+   * Starts synchronizing the registry's packs. Use `PackRegistries.waitSynced` to wait for the result.
    *
-   * Mirrors `POST /v1/registries/pack/{uid}/sync`.
+   * Calls `POST /v1/registries/pack/{uid}/sync`.
    *
    * @throws `NOT_FOUND` if there is no such pack registry.
    */
@@ -116,9 +116,9 @@ export class PackRegistries extends Calls {
   }
 
   /**
-   * How far the packs have been read.
+   * Gets the synchronization status of the registry.
    *
-   * Mirrors `GET /v1/registries/pack/{uid}/sync/status`.
+   * Calls `GET /v1/registries/pack/{uid}/sync/status`.
    *
    * @throws `NOT_FOUND` if there is no such pack registry.
    */
@@ -127,9 +127,10 @@ export class PackRegistries extends Calls {
   }
 
   /**
-   * Waits until the packs have been read.
+   * Waits until the registry has finished synchronizing.
    *
-   * @throws `FAILED_STATE` with the server's reason, `TIMEOUT`, `CANCELLED`, and as any call.
+   * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
+   * `CANCELLED` if it is cancelled.
    */
   async waitSynced(uid: string | Pick<PackRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('PackRegistries.wait_synced', { uid }, {}, wait);

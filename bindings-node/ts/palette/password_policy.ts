@@ -1,53 +1,56 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** What passwords must be like. Mirrors `v1TenantPasswordPolicyEntity`. */
+/** The complexity and expiry rules for user passwords. Mirrors `v1TenantPasswordPolicyEntity`. */
 export interface PasswordPolicy {
-  /** After how many days a password expires. */
+  /** The number of days after which a password expires. */
   expiry_days: number;
-  /** How many days before that the user is reminded for the first time. */
+  /** The number of days before expiry at which the user gets the first reminder. */
   reminder_days: number;
-  /** Whether `regex` holds instead of the numbers. */
+  /** Whether `regex` is used instead of the length and character rules. */
   is_regex: boolean;
   /** The regular expression that passwords must match. */
   regex: string;
-  /** The fewest characters. */
+  /** Minimum password length. */
   min_length: number;
-  /** The most characters. */
+  /** Maximum password length. */
   max_length: number;
-  /** The fewest upper-case letters. */
+  /** Minimum number of uppercase letters. */
   min_uppercase: number;
-  /** The fewest lower-case letters. */
+  /** Minimum number of lowercase letters. */
   min_lowercase: number;
-  /** The fewest digits. */
+  /** Minimum number of digits. */
   min_digits: number;
-  /** The fewest special characters. */
+  /** Minimum number of special characters. */
   min_special: number;
-  /** When it was created. */
+  /** When the password policy was created. */
   creation_timestamp: string | null;
-  /** When it last changed. */
+  /** When the password policy was last modified. */
   update_timestamp: string | null;
 }
 
-/** What passwords must be like: either a regular expression or numbers. Mirrors `v1TenantPasswordPolicyEntity`. */
+/**
+ * The desired password policy. Set either a regular expression or the length and character rules. Mirrors
+ * `v1TenantPasswordPolicyEntity`.
+ */
 export interface PasswordPolicyOptions {
-  /** After how many days a password expires. */
+  /** The number of days after which a password expires. */
   expiry_days?: number | undefined;
-  /** How many days before that the user is reminded for the first time. */
+  /** The number of days before expiry at which the user gets the first reminder. */
   reminder_days?: number | undefined;
-  /** The regular expression that passwords must match. The numbers of characters do not hold then. */
+  /** A regular expression that passwords must match. If set, the length and character rules do not apply. */
   regex?: string | undefined;
-  /** The fewest characters. */
+  /** Minimum password length. */
   min_length?: number | undefined;
-  /** The most characters. */
+  /** Maximum password length. */
   max_length?: number | undefined;
-  /** The fewest upper-case letters. */
+  /** Minimum number of uppercase letters. */
   min_uppercase?: number | undefined;
-  /** The fewest lower-case letters. */
+  /** Minimum number of lowercase letters. */
   min_lowercase?: number | undefined;
-  /** The fewest digits. */
+  /** Minimum number of digits. */
   min_digits?: number | undefined;
-  /** The fewest special characters. */
+  /** Minimum number of special characters. */
   min_special?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

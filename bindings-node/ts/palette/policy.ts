@@ -4,68 +4,68 @@ import type { Many } from '../calls.js';
 import type { BackupLocation } from './backup_location.js';
 
 /**
- * Which cluster-wide resources a backup holds. Mirrors `v1IncludeClusterResourceMode`.
+ * Which cluster-scoped resources a backup includes. Mirrors `v1IncludeClusterResourceMode`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ClusterResourceMode = {
-  /** All. */
+  /** Include all cluster-scoped resources. */
   Always: 'Always',
-  /** Those that the namespaces refer to. */
+  /** Include only the cluster-scoped resources that the selected namespaces refer to. */
   Auto: 'Auto',
-  /** None. */
+  /** Include no cluster-scoped resources. */
   Never: 'Never',
 } as const;
 export type ClusterResourceMode = (typeof ClusterResourceMode)[keyof typeof ClusterResourceMode];
 
-/** When and what to back up. Mirrors `v1ClusterBackupConfig`. */
+/** The schedule, content and location of a cluster's backups. Mirrors `v1ClusterBackupConfig`. */
 export interface BackupPolicy {
-  /** The prefix of the backups' names. */
+  /** The prefix for backup names. */
   prefix?: string | undefined;
   /** The backup's name. */
   name?: string | undefined;
-  /** Where they are stored. */
+  /** The UID of the backup location. */
   location_uid: string | Pick<BackupLocation, 'metadata'>;
-  /** The location's name. */
+  /** The name of the backup location. */
   location_name?: string | undefined;
-  /** The location's kind, e.g. `s3` or `minio`. */
+  /** The type of the backup location, such as `s3` or `minio`. */
   location_kind?: string | undefined;
-  /** When, in cron's syntax. */
+  /** The schedule, as a cron expression. */
   schedule?: string | undefined;
-  /** How long they are kept, in hours. */
+  /** The retention period of the backups, in hours. */
   keep_hours?: number | undefined;
-  /** Whether disks are included. */
+  /** Whether the backup includes persistent volumes. */
   include_all_disks?: boolean | undefined;
-  /** Which cluster-wide resources are included. */
+  /** Which cluster-scoped resources the backup includes. */
   cluster_resources?: ClusterResourceMode | undefined;
-  /** The namespaces; all if there are none. */
+  /** The namespaces to back up. Empty means all namespaces. */
   namespaces?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** When the nodes' operating system is patched. Mirrors `v1OsPatchConfig`. */
+/** The OS patching schedule for the nodes. Mirrors `v1OsPatchConfig`. */
 export interface OsPatchPolicy {
-  /** When a node first boots. */
+  /** Whether to patch a node when it first boots. */
   on_boot?: boolean | undefined;
-  /** Whether to boot again if a patch asks for it. */
+  /** Whether to reboot a node if a patch requires it. */
   reboot_if_required?: boolean | undefined;
-  /** When, in cron's syntax. */
+  /** The schedule, as a cron expression. */
   schedule?: string | undefined;
-  /** Once, after this time. */
+  /** The time after which to run a one-time patch. */
   once_after?: string | Date | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** When to scan; each in cron's syntax. Mirrors `v1ClusterComplianceScheduleConfig`. */
+/** The schedules of a cluster's compliance scans, as cron expressions. Mirrors `v1ClusterComplianceScheduleConfig`. */
 export interface ScanPolicy {
-  /** Configuration security (CIS). */
+  /** The cron schedule for kube-bench, the CIS configuration security scan. */
   kube_bench?: string | undefined;
-  /** Penetration tests. */
+  /** The cron schedule for kube-hunter, the penetration test. */
   kube_hunter?: string | undefined;
-  /** Conformance; takes up to two hours. */
+  /** The cron schedule for the Sonobuoy conformance test, which takes up to two hours. */
   sonobuoy?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -7,186 +7,189 @@ import type { Team } from './team.js';
 import type { ProjectClusterSettings, RemediationOptions } from './tenant.js';
 import type { UserAccount } from './user.js';
 
-/** Who is notified when something is wrong. Mirrors `v1Alert`. */
+/** A project alert and its notification channels. Mirrors `v1Alert`. */
 export interface Alert {
-  /** Who is notified, and how. */
+  /** The notification channels of the alert. */
   channels: AlertChannel[];
-  /** What it is about, e.g. `ClusterHealth`. */
+  /** The subject of the alert, such as `ClusterHealth`. */
   component: string;
 }
 
-/** Who is notified of an alert, and how. Mirrors `v1Channel`. */
+/** An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`. */
 export interface AlertChannel {
   /** Whether all users are notified. */
   alert_all_users: boolean;
-  /** Who made it. */
+  /** The user who created the channel. */
   created_by: string;
-  /** The request that tells of it. */
+  /** The webhook request that delivers the alert. */
   http: AlertRequest | null;
-  /** The addresses, e.g. of e-mail. */
+  /** The recipients, such as email addresses. */
   identifiers: string[];
-  /** Whether it is active. */
+  /** Whether the channel is active. */
   is_active: boolean;
-  /** Whether the last one arrived. */
+  /** The delivery status of the most recent alert. */
   status: AlertStatus;
-  /** The way: `email`, `app` or `http`. */
+  /** The delivery method: `email`, `app` or `http`. */
   kind: string;
-  /** The uid. */
+  /** The UID of the alert channel. */
   uid: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** The request that tells of an alert. Mirrors `v1Channel.http`. */
+/** The webhook request that delivers an alert. Mirrors `v1Channel.http`. */
 export interface AlertRequest {
-  /** The body. */
+  /** The body of the webhook request. */
   body: string;
-  /** The headers. */
+  /** The HTTP headers of the webhook request. */
   headers: Record<string, string>;
   /** The HTTP method. */
   method: string;
-  /** The address. */
+  /** The webhook URL. */
   url: string;
 }
 
-/** Whether an alert arrived. Mirrors `v1AlertNotificationStatus`. */
+/** The delivery status of an alert. Mirrors `v1AlertNotificationStatus`. */
 export interface AlertStatus {
-  /** Whether it succeeded. */
+  /** Whether the alert was delivered. */
   is_succeeded: boolean;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** When. */
+  /** When delivery was attempted. */
   time: string | null;
 }
 
-/** How to delete a project. Mirrors `v1ProjectCleanup`. */
+/** Options for deleting a project. Mirrors `v1ProjectCleanup`. */
 export interface DeleteProjectOptions {
-  /** After how many minutes a cluster that is being deleted is given up. */
+  /** The number of minutes after which Palette stops waiting for a cluster that is being deleted. */
   deleting_minutes?: number | undefined;
-  /** After how many minutes a cluster that is being provisioned is given up. */
+  /** The number of minutes after which Palette stops waiting for a cluster that is being provisioned. */
   provisioning_minutes?: number | undefined;
-  /** Whether all that is in it is deleted first. By default a project that is in use stays. */
+  /**
+   * Whether to delete all resources in the project first. By default, a project that contains resources is not
+   * deleted.
+   */
   clean_up?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A project's name and uid. Mirrors `v1ProjectMetadata`. */
+/** A project's name and UID. Mirrors `v1ProjectMetadata`. */
 export interface Project {
-  /** Name and uid. */
+  /** The project's name and UID. */
   metadata: Reference;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** How far the deletion of a project is. Mirrors `v1ProjectCleanUpStatus`. */
+/** The progress of the cleanup when a project is being deleted. Mirrors `v1ProjectCleanUpStatus`. */
 export interface ProjectCleanUp {
-  /** What has been deleted. */
+  /** The resources that have been deleted so far. */
   cleaned_resources: string[];
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** Where it is; a free word. */
+  /** The state of the cleanup, as a free-form string from Palette. */
   state: string;
 }
 
-/** A project. Mirrors `v1Project`. */
+/** A project with its members, alerts and status. Mirrors `v1Project`. */
 export interface ProjectDetails {
-  /** Name and uid. */
+  /** The project's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the project. */
   spec: ProjectSpec;
-  /** How it is. */
+  /** The current status of the project. */
   status: ProjectStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** A project as it is to be. Mirrors `v1ProjectEntity`. */
+/** The desired configuration of a project. Mirrors `v1ProjectEntity`. */
 export interface ProjectOptions {
-  /** Annotations, among them `description`. */
+  /** The annotations of the project. The `description` annotation holds its description. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the project. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the project. */
   name: string;
-  /** The logo's uid. */
+  /** The UID of the logo. */
   logo_uid?: string | undefined;
-  /** The teams with their roles. */
+  /** The teams in the project and their roles. */
   teams?: Many<TeamRolesOptions> | undefined;
-  /** The users with their roles. */
+  /** The users in the project and their roles. */
   users?: Many<UserRolesOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who may use a project. Mirrors `v1ProjectSpec`. */
+/** The members and alerts of a project. Mirrors `v1ProjectSpec`. */
 export interface ProjectSpec {
-  /** Who is notified when something is wrong. */
+  /** The alerts that are configured for the project. */
   alerts: Alert[];
-  /** The logo's address. */
+  /** The URL of the project's logo. */
   logo_url: string;
-  /** The teams with their roles. */
+  /** The teams in the project and their roles. */
   teams: TeamRoles[];
-  /** The users with their roles. */
+  /** The users in the project and their roles. */
   users: UserRolesInProject[];
 }
 
-/** Whether a project can be used. Mirrors `v1ProjectStatus`. */
+/** The status of a project. Mirrors `v1ProjectStatus`. */
 export interface ProjectStatus {
-  /** How far its deletion is. */
+  /** The progress of the cleanup when the project is being deleted. */
   clean_up_status: ProjectCleanUp | null;
-  /** Whether it is disabled. */
+  /** Whether the project is disabled. */
   is_disabled: boolean;
 }
 
 /** The roles of a team in a project. Mirrors `v1TeamRoleMap`. */
 export interface TeamRoles {
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles: string[];
-  /** The team's uid. */
+  /** The UID of the team. */
   team_uid: string;
 }
 
 /** The roles of a team in a project. Mirrors `v1TeamRoleMap`. */
 export interface TeamRolesOptions {
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** The team's uid. */
+  /** The UID of the team. */
   team_uid: string | Pick<Team, 'metadata'>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The roles of a user in a project. Mirrors `v1UserRoleMap`. */
 export interface UserRolesInProject {
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles: string[];
-  /** The user's uid. */
+  /** The UID of the user. */
   user_uid: string;
 }
 
 /** The roles of a user in a project. Mirrors `v1UserRoleMap`. */
 export interface UserRolesOptions {
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** The user's uid. */
+  /** The UID of the user. */
   user_uid: string | Pick<UserAccount, 'metadata'>;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Projects. */
+/** Manages projects. */
 export class Projects extends Calls {
   /**
-   * Replaces who is notified of an alert. `get` shows the alerts of a project.
+   * Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
    *
-   * The component is what the alert is about, e.g. `ClusterHealth`.
+   * `component` is the subject of the alert, such as `ClusterHealth`.
    *
-   * Mirrors `PUT /v1/projects/{uid}/alerts/{component}`.
+   * Calls `PUT /v1/projects/{uid}/alerts/{component}`.
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
@@ -200,29 +203,29 @@ export class Projects extends Calls {
   }
 
   /**
-   * Those that the key may see.
+   * Lists the projects that your API key can see.
    *
-   * Mirrors `GET /v1/dashboard/projects/metadata`.
+   * Calls `GET /v1/dashboard/projects/metadata`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Project>> {
     return this._list('Projects.list', {}, {}, call);
   }
 
   /**
-   * The one with exactly this name.
+   * Finds a project by exact name.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see.
+   * @throws `NOT_FOUND` if your API key cannot see a project with this name.
    */
   async find(name: string, call?: CallOptions): Promise<Project> {
     return this._value('Projects.find', { name }, {}, call);
   }
 
   /**
-   * One project with those who may use it.
+   * Gets a project, including its users and teams.
    *
-   * Mirrors `GET /v1/projects/{uid}`.
+   * Calls `GET /v1/projects/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
@@ -231,11 +234,11 @@ export class Projects extends Calls {
   }
 
   /**
-   * Creates a project and returns its uid.
+   * Creates a project and returns its UID.
    *
-   * Mirrors `POST /v1/projects`.
+   * Calls `POST /v1/projects`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: ProjectOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Projects.create', {}, options, call);
@@ -244,7 +247,7 @@ export class Projects extends Calls {
   /**
    * Replaces a project's name, labels, users and teams.
    *
-   * Mirrors `PUT /v1/projects/{uid}`.
+   * Calls `PUT /v1/projects/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
@@ -255,18 +258,18 @@ export class Projects extends Calls {
   /**
    * Deletes a project.
    *
-   * Mirrors `DELETE /v1/projects/{uid}`.
+   * Calls `DELETE /v1/projects/{uid}`.
    *
-   * @throws `STATE_CONFLICT` while something is in it, unless that is to be deleted too.
+   * @throws `STATE_CONFLICT` if the project still contains resources and `clean_up` is not set.
    */
   async delete(uid: string | Pick<Project, 'metadata'>, options?: DeleteProjectOptions & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Projects.delete', { uid }, options, call);
   }
 
   /**
-   * What holds for all clusters of a project.
+   * Gets the settings that apply to all clusters in a project.
    *
-   * Mirrors `GET /v1/projects/{uid}/preferences/clusterSettings`.
+   * Calls `GET /v1/projects/{uid}/preferences/clusterSettings`.
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
@@ -275,9 +278,9 @@ export class Projects extends Calls {
   }
 
   /**
-   * Says whether nodes that fail are replaced by themselves in a project.
+   * Sets whether unhealthy nodes are replaced automatically in a project.
    *
-   * Mirrors `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+   * Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
    *
    * @throws `NOT_FOUND` if there is no such project.
    */

@@ -5,51 +5,51 @@ import type { CloudCost } from './cluster_overview.js';
 import type { NodePoolOptions } from './node_pool.js';
 
 /**
- * How long a price is asked for.
+ * The period that a cost estimate covers.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RatePeriod = {
-  /** An hour. */
+  /** The cost per hour. */
   Hour: 'hourly',
-  /** A month. */
+  /** The cost per month. */
   Month: 'monthly',
-  /** A year. */
+  /** The cost per year. */
   Year: 'yearly',
 } as const;
 export type RatePeriod = (typeof RatePeriod)[keyof typeof RatePeriod];
 
 /** A machine type of a cloud. Mirrors `v1InstanceType`. */
 export interface CloudInstanceType {
-  /** The category. */
+  /** The category of the machine type. */
   category: string;
   /** The price by operating system. */
   cost: InstanceCost | null;
-  /** CPU cores. */
+  /** The number of CPU cores. */
   cpu: number;
-  /** GPUs. */
+  /** The number of GPUs. */
   gpu: number;
   /** Memory, in GiB. */
   memory: number;
-  /** The zones that lack it. */
+  /** The zones in which the machine type is not available. */
   non_supported_zones: string[];
   /** The price per hour. */
   price: number;
-  /** The architectures. */
+  /** The CPU architectures that the machine type supports. */
   supported_architectures: string[];
-  /** The kind. */
+  /** The name of the machine type. */
   kind: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** What a machine costs. Mirrors `v1CloudRate`. */
+/** The estimated cost of one machine. Mirrors `v1CloudRate`. */
 export interface CloudRate {
-  /** The machine. */
+  /** The compute cost of the machine. */
   compute: ComputeRate | null;
-  /** Its disks. */
+  /** The cost of each of the machine's disks. */
   storage: StorageRate[];
-  /** All together, per hour. */
+  /** The total cost, per hour. */
   total: number;
 }
 
@@ -61,37 +61,37 @@ export interface CloudResources {
   storage_types: Record<string, StorageType>;
 }
 
-/** What a cluster costs. Mirrors `v1SpectroClusterRate`. */
+/** The estimated cost of a cluster. Mirrors `v1SpectroClusterRate`. */
 export interface ClusterRate {
-  /** What each node pool costs. */
+  /** The estimated cost of each node pool. */
   node_pools: NodePoolRate[];
-  /** The name. */
+  /** The name of the cluster. */
   name: string;
-  /** What the whole costs. */
+  /** The estimated cost of the whole cluster. */
   rate: CloudCost;
-  /** The prices that were used. */
+  /** The machine and disk prices that the estimate is based on. */
   resources: CloudResources | null;
 }
 
-/** A cluster whose price is asked for. Mirrors `v1SpectroMaasClusterRateEntity`. */
+/** The cluster configuration to estimate the cost of. Mirrors `v1SpectroMaasClusterRateEntity`. */
 export interface ClusterRateOptions {
-  /** The DNS domain in MAAS. */
+  /** The MAAS DNS domain. */
   domain: string;
-  /** Whether the nodes are made hosts of LXD machines. */
+  /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;
-  /** NTP servers in place of the image's. */
+  /** NTP servers that override those in the OS image. */
   ntp_servers?: Many<string> | undefined;
-  /** SSH keys of the user `spectro`. */
+  /** The SSH public keys to install for the `spectro` user on each node. */
   ssh_keys?: Many<string> | undefined;
-  /** Whether nodes have fixed addresses. */
+  /** Whether nodes get static IP addresses. */
   static_ip?: boolean | undefined;
-  /** YAML that overrides settings of Cluster API. Newer servers only. */
+  /** YAML that overrides Cluster API settings. Requires a recent Palette version. */
   cluster_api_configuration?: string | undefined;
-  /** The node pools. */
+  /** The node pools of the cluster. */
   node_pools?: Many<NodePoolOptions> | undefined;
-  /** For how long. By default for an hour. */
+  /** The period to estimate the cost for. Default: one hour. */
   period?: RatePeriod | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
@@ -99,9 +99,9 @@ export interface ClusterRateOptions {
 export interface ComputeRate {
   /** The price per hour. */
   rate: number;
-  /** The kind. */
+  /** The machine type. */
   kind: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
@@ -115,63 +115,63 @@ export interface InstanceCost {
 export interface InstancePrice {
   /** The price on demand, per hour. */
   on_demand: number;
-  /** The operating system. */
+  /** The operating system that the price applies to. */
   os: string;
   /** The price on the spot market, per hour. */
   spot: number;
 }
 
-/** What a node pool costs. Mirrors `v1MachinePoolRate`. */
+/** The estimated cost of a node pool. Mirrors `v1MachinePoolRate`. */
 export interface NodePoolRate {
-  /** The name. */
+  /** The name of the node pool. */
   name: string;
   /** The number of nodes. */
   nodes: number;
-  /** What one node costs. */
+  /** The estimated cost of one node. */
   rate: CloudRate | null;
 }
 
 /** The price of a disk type. Mirrors `v1StorageCost`. */
 export interface StorageCost {
-  /** What is free. */
+  /** The amount of usage that is free of charge. */
   discounted_usage: string;
-  /** The price by the amount. */
+  /** The price tiers, by amount used. */
   prices: StoragePrice[];
 }
 
-/** The price of a disk type up to an amount. Mirrors `v1StoragePrice`. */
+/** One price tier of a disk type. Mirrors `v1StoragePrice`. */
 export interface StoragePrice {
-  /** The amount up to which it holds. */
+  /** The upper usage limit of this price tier. */
   limit: string;
-  /** The price. */
+  /** The price in this tier. */
   price: string;
 }
 
 /** The price of a disk type. Mirrors `v1StorageRate`. */
 export interface StorageRate {
-  /** Operations per second. */
+  /** The I/O operations per second (IOPS) of the disk. */
   iops: number;
   /** The price per hour. */
   rate: number;
   /** The size, in GB. */
   size_gb: number;
-  /** The throughput. */
+  /** The throughput of the disk. */
   throughput: number;
-  /** The kind. */
+  /** The disk type. */
   kind: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
 /** A disk type of a cloud. Mirrors `v1StorageType`. */
 export interface StorageType {
-  /** The cost. */
+  /** The cost of storage capacity. */
   cost: StorageCost | null;
-  /** The cost of operations. */
+  /** The cost of I/O operations. */
   iops_cost: StorageCost | null;
-  /** The kind of resource. */
+  /** The kind of storage. */
   kind: string;
-  /** The name. */
+  /** The name of the disk type. */
   name: string;
   /** The cost of throughput. */
   throughput_cost: StorageCost | null;

@@ -4,84 +4,84 @@ import type { Many } from '../calls.js';
 import type { BindingType, RbacOptions, RoleKind, SubjectType } from './cluster_options.js';
 import type { Metadata, Reference } from './metadata.js';
 
-/** Role bindings on a cluster. Mirrors `v1ClusterRbac`. */
+/** A set of Kubernetes role bindings that Palette manages on a cluster. Mirrors `v1ClusterRbac`. */
 export interface Rbac {
-  /** Name and uid. */
+  /** The metadata of the role binding set, including its name and UID. */
   metadata: Metadata;
-  /** Who may do what. */
+  /** The role bindings in the set. */
   spec: RbacSpec;
-  /** Whether it could be done. */
+  /** Any errors from applying the role bindings. */
   status: ResourceStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Who may do what on a cluster. Mirrors `v1ClusterRbacSpec`. */
+/** The contents of a set of role bindings. Mirrors `v1ClusterRbacSpec`. */
 export interface RbacSpec {
-  /** The bindings. */
+  /** The role bindings in the set. */
   bindings: RoleBinding[];
-  /** Whether it is Palette's own. */
+  /** Whether Palette created these role bindings for its own use. */
   is_system: boolean;
-  /** What it belongs to. */
+  /** The resource that the set of role bindings belongs to. */
   related_object: Reference | null;
 }
 
 /** All role bindings of a cluster. Mirrors `v1ClusterRbacResourcesUpdateEntity`. */
 export interface RbacsOptions {
-  /** The role bindings; none removes all. */
+  /** The complete list of role bindings. An empty list removes all role bindings. */
   rbacs?: Many<RbacOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Why something could not be set up. Mirrors `v1ClusterResourceError`. */
+/** An error from applying a role binding or namespace quota. Mirrors `v1ClusterResourceError`. */
 export interface ResourceError {
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** The name. */
+  /** The name of the resource that failed. */
   name: string;
-  /** The kind of resource. */
+  /** The type of the resource that failed. */
   resource_type: string;
 }
 
-/** Whether role bindings or limits of namespaces could be set up. Mirrors `v1ClusterRbacStatus`. */
+/** The result of applying role bindings or namespace quotas to a cluster. Mirrors `v1ClusterRbacStatus`. */
 export interface ResourceStatus {
-  /** What went wrong. */
+  /** The errors that occurred. */
   errors: ResourceError[];
 }
 
-/** Who gets which role. Mirrors `v1ClusterRbacBinding`. */
+/** A Kubernetes role binding, which grants a role to subjects. Mirrors `v1ClusterRbacBinding`. */
 export interface RoleBinding {
-  /** The namespace. */
+  /** The namespace that a `RoleBinding` applies to. */
   namespace: string;
-  /** The role. */
+  /** The role that is granted. */
   role: RoleReference | null;
-  /** Who gets it. */
+  /** The users, groups and service accounts that are granted the role. */
   subjects: Subject[];
-  /** How far it reaches. */
+  /** The kind of binding: `RoleBinding` or `ClusterRoleBinding`. */
   kind: BindingType | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: BindingType | null;
 }
 
-/** A role of Kubernetes. Mirrors `v1ClusterRoleRef`. */
+/** A reference to a Kubernetes `Role` or `ClusterRole`. Mirrors `v1ClusterRoleRef`. */
 export interface RoleReference {
-  /** The kind of resource. */
+  /** The kind of role: `Role` or `ClusterRole`. */
   kind: RoleKind | null;
-  /** The name. */
+  /** The name of the role. */
   name: string;
 }
 
-/** Who gets a role. Mirrors `v1ClusterRbacSubjects`. */
+/** A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`. */
 export interface Subject {
-  /** The name. */
+  /** The name of the subject. */
   name: string;
-  /** The namespace. */
+  /** The namespace of the service account. */
   namespace: string;
-  /** The kind. */
+  /** The kind of subject: user, group or service account. */
   kind: SubjectType | null;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: SubjectType | null;
 }

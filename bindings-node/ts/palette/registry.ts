@@ -3,121 +3,121 @@
 import { type CallOptions, Calls, type List, type Secret } from '../calls.js';
 
 /**
- * A way to log in to a registry. Mirrors `v1RegistryAuth.type`.
+ * The authentication method for a registry. Mirrors `v1RegistryAuth.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RegistryAuthType = {
-  /** None is needed. */
+  /** No authentication. */
   None: 'noAuth',
-  /** Name and password. */
+  /** Basic authentication with a username and password. */
   Basic: 'basic',
-  /** A token. */
+  /** Token authentication. */
   Token: 'token',
 } as const;
 export type RegistryAuthType = (typeof RegistryAuthType)[keyof typeof RegistryAuthType];
 
-/** A registry at a glance. Mirrors `v1RegistryMetadata`. */
+/** A summary of a registry of any type. Mirrors `v1RegistryMetadata`. */
 export interface Registry {
-  /** Whether it is the default. */
+  /** Whether this is the default registry. */
   is_default: boolean;
-  /** Whether a log-in is needed. */
+  /** Whether the registry requires authentication. */
   is_private: boolean;
-  /** What it holds: `pack`, `helm` or `oci`. */
+  /** The registry type: `pack`, `helm` or `oci`. */
   kind: string;
-  /** The name. */
+  /** The name of the registry. */
   name: string;
-  /** Whom it belongs to. */
+  /** The scope that owns the registry, such as `project`, `tenant` or `system`. */
   scope: string;
-  /** The uid. */
+  /** The UID of the registry. */
   uid: string;
 }
 
-/** How to log in to a registry. Mirrors `v1RegistryAuth`. */
+/** The authentication settings for a registry. Mirrors `v1RegistryAuth`. */
 export interface RegistryAuth {
-  /** The password. */
+  /** The password for basic authentication. */
   password: string | null;
-  /** How the connection is secured. */
+  /** The TLS settings for the connection. */
   tls: RegistryTls | null;
-  /** The token. */
+  /** The token for token authentication. */
   token: string | null;
-  /** The way. */
+  /** The authentication method. */
   kind: RegistryAuthType | null;
-  /** The user's name. */
+  /** The username for basic authentication. */
   username: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: RegistryAuthType | null;
 }
 
-/** How to log in to a registry. Mirrors `v1RegistryAuth`. */
+/** The authentication settings for a registry. Mirrors `v1RegistryAuth`. */
 export interface RegistryAuthOptions {
-  /** The password. */
+  /** The password for basic authentication. */
   password?: string | Secret | undefined;
-  /** The certificate authority, in PEM. */
+  /** The PEM-encoded CA certificate. */
   ca?: string | undefined;
-  /** The client's certificate, in PEM. */
+  /** The PEM-encoded client certificate. */
   certificate?: string | undefined;
-  /** Whether the connection is secured with what follows. */
+  /** Whether the custom TLS settings are enabled. */
   tls?: boolean | undefined;
-  /** Whether the server's certificate is not checked. */
+  /** Whether to skip verification of the server's TLS certificate. */
   insecure_skip_verify?: boolean | undefined;
-  /** The client's key, in PEM. */
+  /** The PEM-encoded client private key. */
   key?: string | Secret | undefined;
-  /** The token. */
+  /** The token for token authentication. */
   token?: string | Secret | undefined;
-  /** The way. By default none. */
+  /** The authentication method. Default: no authentication. */
   kind?: RegistryAuthType | undefined;
-  /** The user's name. */
+  /** The username for basic authentication. */
   username?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** How far the packs of a registry have been read. Mirrors `v1RegistrySyncStatus`. */
+/** The synchronization status of a registry. Mirrors `v1RegistrySyncStatus`. */
 export interface RegistrySync {
-  /** Whether its packs are read in advance. */
+  /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported: boolean;
-  /** When it was last tried. */
+  /** When synchronization was last attempted. */
   last_run_time: string | null;
-  /** When it last succeeded. */
+  /** When synchronization last succeeded. */
   last_synced_time: string | null;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** Where it is; a free word. */
+  /** The state of the synchronization, as a free-form string from Palette. */
   state: string;
 }
 
-/** How the connection to a registry is secured. Mirrors `v1TlsConfiguration`. */
+/** The TLS settings for connecting to a registry. Mirrors `v1TlsConfiguration`. */
 export interface RegistryTls {
-  /** The certificate authority, in PEM. */
+  /** The PEM-encoded CA certificate. */
   ca: string;
-  /** The client's certificate, in PEM. */
+  /** The PEM-encoded client certificate. */
   certificate: string;
-  /** Whether it is on. */
+  /** Whether the custom TLS settings are enabled. */
   enabled: boolean;
-  /** Whether the server's certificate is not checked. */
+  /** Whether to skip verification of the server's TLS certificate. */
   insecure_skip_verify: boolean;
-  /** The key. */
+  /** The private key of the client certificate. */
   key: string;
 }
 
-/** The registries of all kinds. */
+/** Lists and finds registries of all types. */
 export class Registries extends Calls {
   /**
-   * All of them at a glance.
+   * Lists summaries of all registries.
    *
-   * Mirrors `GET /v1/registries/metadata`.
+   * Calls `GET /v1/registries/metadata`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<Registry>> {
     return this._list('Registries.list', {}, {}, call);
   }
 
   /**
-   * The one with exactly this name.
+   * Finds a registry by exact name.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see.
+   * @throws `NOT_FOUND` if your API key cannot see a registry with this name.
    */
   async find(name: string, call?: CallOptions): Promise<Registry> {
     return this._value('Registries.find', { name }, {}, call);

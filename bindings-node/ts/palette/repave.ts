@@ -6,86 +6,89 @@ import type { Metadata } from './metadata.js';
 import type { Pack } from './pack.js';
 
 /**
- * Where a repave is. Mirrors `v1ClusterRepaveState`.
+ * The approval state of a repave. Mirrors `v1ClusterRepaveState`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RepaveState = {
-  /** It waits for approval. */
+  /** The repave is waiting for approval. */
   Pending: 'Pending',
-  /** It was approved. */
+  /** The repave was approved. */
   Approved: 'Approved',
-  /** The change was undone. */
+  /** The change that required the repave was reverted. */
   Reverted: 'Reverted',
 } as const;
 export type RepaveState = (typeof RepaveState)[keyof typeof RepaveState];
 
-/** How a pack differs. Mirrors `v1SpectroClusterPackDiff`. */
+/** The difference between the current and target configuration of a pack. Mirrors `v1SpectroClusterPackDiff`. */
 export interface PackDifference {
-  /** The pack as it is. */
+  /** The current pack. */
   current: Pack | null;
-  /** The pack as it is to be. */
+  /** The pack after the change. */
   target: Pack | null;
-  /** The keys that differ. */
+  /** The configuration keys whose values differ. */
   diff_config_keys: string[];
 }
 
-/** A repave. Mirrors `v1SpectroClusterRepave`. */
+/**
+ * A repave: a rolling replacement of a cluster's nodes that is caused by a configuration change. Mirrors
+ * `v1SpectroClusterRepave`.
+ */
 export interface Repave {
-  /** Name and uid. */
+  /** The repave's metadata, including its name and UID. */
   metadata: Metadata;
-  /** Why it is needed. */
+  /** The cause of the repave. */
   spec: RepaveSpec;
-  /** Where it is. */
+  /** The current status of the repave. */
   status: RepaveStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Profiles as they would be. Mirrors `v1SpectroClusterPacksEntity`. */
+/** A proposed set of profiles to check for a repave. Mirrors `v1SpectroClusterPacksEntity`. */
 export interface RepaveCheck {
-  /** The profiles with the cluster's own values. */
+  /** The proposed profiles, with their cluster-specific values. */
   profiles?: Many<ProfileOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** One reason for a repave. Mirrors `v1SpectroClusterRepaveReason`. */
 export interface RepaveReason {
-  /** One word. */
+  /** A short machine-readable code for the reason. */
   code: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** The pack that differs. */
+  /** The pack change that requires the repave. */
   pack: PackDifference | null;
 }
 
-/** Why a repave is needed. Mirrors `v1SpectroClusterRepaveSpec`. */
+/** The cause of a repave. Mirrors `v1SpectroClusterRepaveSpec`. */
 export interface RepaveSpec {
-  /** The reasons. */
+  /** The reasons why the repave is required. */
   reasons: RepaveReason[];
-  /** Who caused it. */
+  /** The source of the change that requires the repave. */
   source: string;
-  /** The cluster. */
+  /** The UID of the cluster. */
   spectro_cluster_uid: string;
 }
 
-/** Where a repave is. Mirrors `v1SpectroClusterRepaveStatus`. */
+/** The status of a repave. Mirrors `v1SpectroClusterRepaveStatus`. */
 export interface RepaveStatus {
-  /** Where it is. */
+  /** The approval state of the repave. */
   state: RepaveState | null;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** When that last changed. */
+  /** When the state of the repave last changed. */
   repave_transition_time: string | null;
 }
 
-/** Whether a change would need a repave. Mirrors `v1SpectroClusterRepaveValidationResponse`. */
+/** The result of checking whether a change requires a repave. Mirrors `v1SpectroClusterRepaveValidationResponse`. */
 export interface RepaveValidation {
-  /** Whether nodes would be replaced. */
+  /** Whether the change would replace nodes. */
   is_repave_required: boolean;
-  /** Why. */
+  /** The reasons why a repave is required. */
   reasons: RepaveReason[];
 }

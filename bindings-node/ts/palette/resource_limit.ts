@@ -1,82 +1,82 @@
 // Made by `make generate` from the definitions in palette-client.
 
 /**
- * A kind of resource with a limit. Mirrors `v1ResourceLimitType`.
+ * A kind of resource that a tenant limit applies to. Mirrors `v1ResourceLimitType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const LimitedResource = {
-  /** Users. */
+  /** The limit on the number of users. */
   User: 'user',
-  /** Projects. */
+  /** The limit on the number of projects. */
   Project: 'project',
-  /** API keys. */
+  /** The limit on the number of API keys. */
   ApiKey: 'apiKey',
-  /** Teams. */
+  /** The limit on the number of teams. */
   Team: 'team',
-  /** Roles. */
+  /** The limit on the number of roles. */
   Role: 'role',
-  /** Cloud accounts. */
+  /** The limit on the number of cloud accounts. */
   CloudAccount: 'cloudaccount',
-  /** Cluster profiles. */
+  /** The limit on the number of cluster profiles. */
   ClusterProfile: 'clusterprofile',
-  /** Workspaces. */
+  /** The limit on the number of workspaces. */
   Workspace: 'workspace',
-  /** Registries. */
+  /** The limit on the number of registries. */
   Registry: 'registry',
-  /** Private cloud gateways. */
+  /** The limit on the number of private cloud gateways. */
   Gateway: 'privategateway',
-  /** Backup locations. */
+  /** The limit on the number of backup locations. */
   BackupLocation: 'location',
-  /** Certificates. */
+  /** The limit on the number of certificates. */
   Certificate: 'certificate',
-  /** Macros. */
+  /** The limit on the number of macros. */
   Macro: 'macro',
-  /** SSH keys. */
+  /** The limit on the number of SSH keys. */
   SshKey: 'sshkey',
-  /** Alerts. */
+  /** The limit on the number of alerts. */
   Alert: 'alert',
-  /** Clusters. */
+  /** The limit on the number of clusters. */
   Cluster: 'spectrocluster',
-  /** Edge hosts. */
+  /** The limit on the number of edge hosts. */
   EdgeHost: 'edgehost',
-  /** Application profiles. */
+  /** The limit on the number of application profiles. */
   AppProfile: 'appprofile',
-  /** Application deployments. */
+  /** The limit on the number of application deployments. */
   AppDeployment: 'appdeployment',
-  /** Registration tokens of edge hosts. */
+  /** The limit on the number of registration tokens of edge hosts. */
   EdgeToken: 'edgetoken',
-  /** Cluster groups. */
+  /** The limit on the number of cluster groups. */
   ClusterGroup: 'clustergroup',
-  /** Tag filters. */
+  /** The limit on the number of tag filters. */
   TagFilter: 'filter',
-  /** Administrators of the installation. */
+  /** The limit on the number of administrators of the installation. */
   SystemAdmin: 'systemadmin',
-  /** Maintenance policies. */
+  /** The limit on the number of maintenance policies. */
   MaintenancePolicy: 'spcpolicy',
-  /** Cluster templates. */
+  /** The limit on the number of cluster templates. */
   ClusterTemplate: 'clustertemplate',
 } as const;
 export type LimitedResource = (typeof LimitedResource)[keyof typeof LimitedResource];
 
-/** How many resources of a kind there may be. Mirrors `v1TenantResourceLimit`. */
+/** The tenant's limit for one kind of resource. Mirrors `v1TenantResourceLimit`. */
 export interface ResourceLimit {
-  /** The kind. */
+  /** The kind of resource that the limit applies to. */
   kind: LimitedResource | null;
-  /** What people see. */
+  /** The display name of the resource kind. */
   label: string;
-  /** The most that there may be. */
+  /** Maximum number of resources of this kind. */
   limit: number;
   /** The highest limit that can be set. */
   max_limit: number;
 }
 
-/** How many resources of a kind there may be. Mirrors `v1TenantResourceLimitEntity`. */
+/** The desired limit for one kind of resource. Mirrors `v1TenantResourceLimitEntity`. */
 export interface ResourceLimitOptions {
-  /** The kind. */
+  /** The kind of resource that the limit applies to. */
   kind: LimitedResource;
-  /** The most that there may be. */
+  /** Maximum number of resources of this kind. */
   limit: number;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

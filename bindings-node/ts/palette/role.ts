@@ -6,161 +6,167 @@ import type { Metadata, Reference } from './metadata.js';
 import type { Project } from './project.js';
 
 /**
- * Who made a role. Mirrors `v1RoleSpec.type`.
+ * Whether a role is built in or user-defined. Mirrors `v1RoleSpec.type`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const RoleOrigin = {
-  /** Palette itself. */
+  /** A role that is built into Palette. */
   System: 'system',
-  /** A user. */
+  /** A custom role that a user created. */
   User: 'user',
 } as const;
 export type RoleOrigin = (typeof RoleOrigin)[keyof typeof RoleOrigin];
 
-/** Permissions that belong together. Mirrors `v1Permission`. */
+/** A group of related Palette permissions. Mirrors `v1Permission`. */
 export interface Permission {
-  /** The name. */
+  /** The name of the permission group. */
   name: string;
-  /** The permissions, e.g. `cluster.create`. */
+  /** The permissions, such as `cluster.create`. */
   permissions: string[];
-  /** Whom it belongs to. */
+  /** The scope that the permission group applies to. */
   scope: Scope | null;
 }
 
 /** The roles of a user or a team in one project. Mirrors `v1UidRoleSummary`. */
 export interface ProjectRoles {
-  /** The roles that come from teams. */
+  /** The roles that are inherited from teams. */
   inherited_roles: Reference[];
   /** The project's name. */
   name: string;
-  /** The roles. */
+  /** The assigned roles. */
   roles: Reference[];
-  /** The project's uid. */
+  /** The UID of the project. */
   uid: string;
 }
 
 /** The roles of a user or a team in all projects. Mirrors `v1ProjectRolesPatch`. */
 export interface ProjectRolesOptions {
-  /** The projects with the roles; none removes all. */
+  /** The complete list of projects and roles. An empty list removes all project roles. */
   projects?: Many<RolesInProject> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Roles that hold for resources with certain tags. Mirrors `v1ResourceRolesEntity`. */
+/**
+ * An assignment of resource roles, which apply only to resources that match tag filters. Mirrors
+ * `v1ResourceRolesEntity`.
+ */
 export interface ResourceRoles {
-  /** The tag filters that it holds for. */
+  /** The tag filters that select the resources. */
   filter_refs: Reference[];
-  /** The projects that it holds for. */
+  /** The projects that the roles apply to. */
   project_uids: Reference[];
-  /** The roles. */
+  /** The assigned roles. */
   roles: Reference[];
-  /** The uid. */
+  /** The UID of the role assignment. */
   uid: string;
 }
 
-/** Roles that hold for resources with certain tags. Mirrors `v1ResourceRolesUpdateEntity`. */
+/**
+ * An assignment of resource roles, which apply only to resources that match tag filters. Mirrors
+ * `v1ResourceRolesUpdateEntity`.
+ */
 export interface ResourceRolesOptions {
-  /** The tag filters' uids. */
+  /** The UIDs of the tag filters that select the resources. */
   filter_uids?: Many<string> | undefined;
-  /** The projects' uids. */
+  /** The UIDs of the projects that the roles apply to. */
   project_uids?: Many<string> | undefined;
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A role. Mirrors `v1Role`. */
+/** A Palette role: a named set of permissions. Mirrors `v1Role`. */
 export interface Role {
-  /** Name and uid. */
+  /** The role's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the role. */
   spec: RoleSpec;
-  /** How it is. */
+  /** The current status of the role. */
   status: RoleStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which roles to list, and in which order. */
+/** Filter and sort options for listing roles. */
 export interface RoleFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A role as it is to be. Mirrors `v1Role`. */
+/** The desired configuration of a role. Mirrors `v1Role`. */
 export interface RoleOptions {
-  /** Annotations. */
+  /** The annotations of the role. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the role. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the role. */
   name: string;
-  /** The permissions, e.g. `cluster.create`. */
+  /** The permissions, such as `cluster.create`. */
   permissions?: Many<string> | undefined;
-  /** Where it holds. */
+  /** The scope that the role applies to. */
   scope?: Scope | undefined;
-  /** Who made it. By default a user. */
+  /** Whether the role is built in or user-defined. Default: user-defined. */
   origin?: RoleOrigin | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a role allows. Mirrors `v1RoleSpec`. */
+/** The permissions and scope of a role. Mirrors `v1RoleSpec`. */
 export interface RoleSpec {
-  /** The permissions, e.g. `cluster.create`. */
+  /** The permissions, such as `cluster.create`. */
   permissions: string[];
-  /** Whom it belongs to. */
+  /** The scope that the role applies to. */
   scope: Scope | null;
-  /** Who made it. */
+  /** Whether the role is built in or user-defined. */
   origin: RoleOrigin | null;
-  /** The same as `origin`. It is not enumerable. */
+  /** Alias of `origin`. This property is not enumerable. */
   readonly type: RoleOrigin | null;
 }
 
-/** Whether a role can be used. Mirrors `v1RoleStatus`. */
+/** The status of a role. Mirrors `v1RoleStatus`. */
 export interface RoleStatus {
-  /** Whether it is on. */
+  /** Whether the role is enabled. */
   is_enabled: boolean;
 }
 
 /** The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`. */
 export interface RolesInProject {
-  /** The project's uid. */
+  /** The UID of the project. */
   project_uid: string | Pick<Project, 'metadata'>;
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Roles. */
+/** Manages roles. */
 export class Roles extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the roles, one page at a time.
    *
-   * Mirrors `GET /v1/roles`.
+   * Calls `GET /v1/roles`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: RoleFilter & CallOptions, call?: CallOptions): Pages<Role> {
     return this._pages('Roles.list', {}, () => definite(filter), call);
   }
 
   /**
-   * One role.
+   * Gets a role.
    *
-   * Mirrors `GET /v1/roles/{uid}`.
+   * Calls `GET /v1/roles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such role.
    */
@@ -169,11 +175,11 @@ export class Roles extends Calls {
   }
 
   /**
-   * Creates a role and returns its uid.
+   * Creates a role and returns its UID.
    *
-   * Mirrors `POST /v1/roles`.
+   * Calls `POST /v1/roles`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: RoleOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Roles.create', {}, options, call);
@@ -182,7 +188,7 @@ export class Roles extends Calls {
   /**
    * Replaces a role.
    *
-   * Mirrors `PUT /v1/roles/{uid}`.
+   * Calls `PUT /v1/roles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such role.
    */
@@ -193,7 +199,7 @@ export class Roles extends Calls {
   /**
    * Deletes a role.
    *
-   * Mirrors `DELETE /v1/roles/{uid}`.
+   * Calls `DELETE /v1/roles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such role.
    */
@@ -202,11 +208,11 @@ export class Roles extends Calls {
   }
 
   /**
-   * The permissions that roles can be made of.
+   * Lists the permissions that can be included in a role.
    *
-   * Mirrors `GET /v1/permissions`.
+   * Calls `GET /v1/permissions`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async permissions(options?: { scope?: Scope | undefined } & CallOptions, call?: CallOptions): Promise<Permission[]> {
     return this._value('Roles.permissions', {}, options, call);

@@ -4,97 +4,97 @@ import type { Schedule } from './feature.js';
 import type { Metadata } from './metadata.js';
 
 /**
- * The format of a software bill of materials. Mirrors `v1ClusterComplianceScanSyftDriverConfig.format`.
+ * The format of a software bill of materials (SBOM). Mirrors `v1ClusterComplianceScanSyftDriverConfig.format`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const BillFormat = {
-  /** CycloneDX. */
+  /** The CycloneDX JSON format. */
   CycloneDx: 'cyclonedx-json',
-  /** GitHub's. */
+  /** The GitHub JSON format. */
   GitHub: 'github-json',
-  /** SPDX. */
+  /** The SPDX JSON format. */
   Spdx: 'spdx-json',
-  /** Syft's own. */
+  /** Syft's native JSON format. */
   Syft: 'syft-json',
 } as const;
 export type BillFormat = (typeof BillFormat)[keyof typeof BillFormat];
 
 /**
- * What a software bill of materials is made of. Mirrors `v1ClusterComplianceScanSyftDriverConfig.scope`.
+ * The part of a cluster that an SBOM scan covers. Mirrors `v1ClusterComplianceScanSyftDriverConfig.scope`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const ScanScope = {
-  /** Of the whole cluster. */
+  /** Scan the whole cluster. */
   Cluster: 'cluster',
-  /** Of one namespace. */
+  /** Scan one namespace. */
   Namespace: 'namespace',
-  /** Of the pods with these labels. */
+  /** Scan the pods that match a label selector. */
   LabelSelector: 'label-selector',
-  /** Of one pod. */
+  /** Scan one pod. */
   Pod: 'pod',
 } as const;
 export type ScanScope = (typeof ScanScope)[keyof typeof ScanScope];
 
-/** When a scan runs by itself. Mirrors `v1ComplianceScanConfig`. */
+/** The schedule of a compliance scan. Mirrors `v1ComplianceScanConfig`. */
 export interface ScanConfig {
-  /** When, in cron's syntax. */
+  /** The schedule, as a cron expression. */
   schedule: Schedule | null;
 }
 
-/** Which scans to run now. Mirrors `v1ClusterComplianceOnDemandConfig`. */
+/** The compliance scans to run on demand. Mirrors `v1ClusterComplianceOnDemandConfig`. */
 export interface ScanOptions {
-  /** Configuration security (CIS). */
+  /** Whether to run kube-bench, the CIS configuration security scan. */
   kube_bench?: boolean | undefined;
-  /** Penetration tests. */
+  /** Whether to run kube-hunter, the penetration test. */
   kube_hunter?: boolean | undefined;
-  /** Conformance; takes up to two hours. */
+  /** Whether to run the Sonobuoy conformance test, which takes up to two hours. */
   sonobuoy?: boolean | undefined;
-  /** The format of the bill. */
+  /** The format of the software bill of materials (SBOM). */
   format?: BillFormat | undefined;
-  /** The labels of the pods that the bill is made of, for the scope `label-selector`. */
+  /** The label selector for the pods in the SBOM scan. Used with the `label-selector` scope. */
   label_selector?: string | undefined;
-  /** The name of the store that keeps the bill. */
+  /** The name of the backup location that stores the SBOM. */
   location_name?: string | undefined;
-  /** The uid of the store that keeps the bill. */
+  /** The UID of the backup location that stores the SBOM. */
   location_uid?: string | undefined;
-  /** The namespace that the bill is made of. */
+  /** The namespace that the SBOM scan covers. */
   namespace?: string | undefined;
-  /** The pod that the bill is made of, for the scope `pod`. */
+  /** The pod that the SBOM scan covers. Used with the `pod` scope. */
   pod?: string | undefined;
-  /** What the bill is made of. By default the whole cluster. */
+  /** The part of the cluster that the SBOM scan covers. Default: the whole cluster. */
   scope?: ScanScope | undefined;
-  /** Software bill of materials. */
+  /** Whether to run Syft to generate a software bill of materials (SBOM). */
   syft?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which scans run by themselves. Mirrors `v1ClusterComplianceScan`. */
+/** The scheduled compliance scans of a cluster. Mirrors `v1ClusterComplianceScan`. */
 export interface ScanSchedule {
-  /** Name and uid. */
+  /** The scan schedule's metadata, including its name and UID. */
   metadata: Metadata;
-  /** The kinds of scans. */
+  /** The schedule for each type of scan. */
   spec: ScanScheduleSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** The kinds of scans that run by themselves. Mirrors `v1ClusterComplianceScanSpec`. */
+/** The schedule for each type of compliance scan on a cluster. Mirrors `v1ClusterComplianceScanSpec`. */
 export interface ScanScheduleSpec {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** Each kind: `kube-bench`, `kube-hunter`, `sonobuoy`. */
+  /** The scheduled scans, keyed by type: `kube-bench`, `kube-hunter` or `sonobuoy`. */
   scans: Record<string, ScheduledScan>;
 }
 
-/** A kind of scan that runs by itself. Mirrors `v1ComplianceScanDriverSpec`. */
+/** One scheduled type of compliance scan. Mirrors `v1ComplianceScanDriverSpec`. */
 export interface ScheduledScan {
-  /** The configuration. */
+  /** The schedule of the scan. */
   config: ScanConfig | null;
-  /** Whether it is the cluster's own configuration. */
+  /** Whether the schedule is configured on the cluster itself. */
   is_cluster_config: boolean;
 }

@@ -3,350 +3,350 @@
 import type { Actor } from './feature.js';
 import type { Metadata, Reference } from './metadata.js';
 
-/** A test of configuration security. Mirrors `v1KubeBenchLog`. */
+/** The result of one kube-bench check. Mirrors `v1KubeBenchLog`. */
 export interface KubeBenchFinding {
-  /** What it is, for people. */
+  /** A description of the finding. */
   description: string;
-  /** What is expected. */
+  /** The result that the check expects. */
   expected: string;
-  /** What to do. */
+  /** Instructions for fixing a failed check. */
   remediation: string;
-  /** How it ended: `PASS`, `FAIL`, `WARN` or `INFO`. */
+  /** The result of the check: `PASS`, `FAIL`, `WARN` or `INFO`. */
   state: string;
-  /** The test's number. */
+  /** The ID of the test. */
   test_id: string;
-  /** What was found. */
+  /** The actual value that the check found. */
   value: string;
 }
 
-/** What was found on one node. Mirrors `v1KubeBenchReport`. */
+/** The kube-bench results for one node. Mirrors `v1KubeBenchReport`. */
 export interface KubeBenchNode {
-  /** How many failed. */
+  /** The number of checks that failed. */
   failed: number;
-  /** How many only inform. */
+  /** The number of informational checks. */
   info: number;
-  /** What was tested. */
+  /** The result of each check. */
   findings: KubeBenchFinding[];
-  /** The name. */
+  /** The name of the node. */
   name: string;
-  /** How many passed. */
+  /** The number of checks that passed. */
   passed: number;
-  /** When. */
+  /** When the results were recorded. */
   time: string | null;
-  /** The kind. */
+  /** The type of the kube-bench report. */
   kind: string;
-  /** How many warn. */
+  /** The number of checks that produced a warning. */
   warned: number;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** A report on configuration security (CIS). Mirrors `v1ClusterScanLogKubeBench`. */
+/** A kube-bench report on CIS configuration security. Mirrors `v1ClusterScanLogKubeBench`. */
 export interface KubeBenchReport {
-  /** Name and uid. */
+  /** The report's metadata, including its name and UID. */
   metadata: Metadata;
-  /** Which cluster it is about. */
+  /** The cluster and scan type of the report. */
   spec: ScanReportSpec;
-  /** What was found. */
+  /** The state and findings of the scan. */
   status: KubeBenchStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What was found on configuration security. Mirrors `v1ClusterKubeBenchLogStatus`. */
+/** The state and findings of a kube-bench scan. Mirrors `v1ClusterKubeBenchLogStatus`. */
 export interface KubeBenchStatus {
-  /** Who asked for it. */
+  /** The user or system component that made the request. */
   actor: Actor | null;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** What was found on each node. */
+  /** The kube-bench results for each node. */
   nodes: Record<string, KubeBenchNode>;
-  /** The uid of the request. */
+  /** The UID of the scan request. */
   request_uid: string;
-  /** When it ran. */
+  /** The start and end time of the scan. */
   scan_time: ScanTime | null;
-  /** Where it is; a free word. */
+  /** The state of the scan, as a free-form string from Palette. */
   state: string;
 }
 
-/** How many vulnerabilities there are, by how grave they are. Mirrors `v1KubeHunterVulnerabilities`. */
+/** The number of vulnerabilities, by severity. Mirrors `v1KubeHunterVulnerabilities`. */
 export interface KubeHunterCounts {
-  /** Grave ones. */
+  /** The number of high-severity vulnerabilities. */
   high: number;
-  /** Small ones. */
+  /** The number of low-severity vulnerabilities. */
   low: number;
-  /** Medium ones. */
+  /** The number of medium-severity vulnerabilities. */
   medium: number;
 }
 
-/** A vulnerability. Mirrors `v1KubeHunterLog`. */
+/** A vulnerability that kube-hunter found. Mirrors `v1KubeHunterLog`. */
 export interface KubeHunterFinding {
-  /** What it is, for people. */
+  /** A description of the finding. */
   description: string;
-  /** What shows it. */
+  /** The evidence for the vulnerability. */
   evidence: string;
-  /** Where to read more. */
+  /** A link to more information about the vulnerability. */
   reference: string;
-  /** How grave it is; a free word. */
+  /** The severity, as a free-form string. */
   severity: string;
-  /** The test's number. */
+  /** The ID of the test. */
   test_id: string;
-  /** The vulnerability. */
+  /** The name of the vulnerability. */
   vulnerability: string;
 }
 
-/** What was found in one place. Mirrors `v1KubeHunterReport`. */
+/** The kube-hunter results for one scanned location. Mirrors `v1KubeHunterReport`. */
 export interface KubeHunterNode {
-  /** The vulnerabilities. */
+  /** The vulnerabilities that were found. */
   findings: KubeHunterFinding[];
-  /** When. */
+  /** When the results were recorded. */
   time: string | null;
-  /** How many, by how grave they are. */
+  /** The number of vulnerabilities, by severity. */
   counts: KubeHunterCounts | null;
 }
 
-/** A report on penetration tests. Mirrors `v1ClusterScanLogKubeHunter`. */
+/** A kube-hunter penetration test report. Mirrors `v1ClusterScanLogKubeHunter`. */
 export interface KubeHunterReport {
-  /** Name and uid. */
+  /** The report's metadata, including its name and UID. */
   metadata: Metadata;
-  /** Which cluster it is about. */
+  /** The cluster and scan type of the report. */
   spec: ScanReportSpec;
-  /** What was found. */
+  /** The state and findings of the scan. */
   status: KubeHunterStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What was found by penetration tests. Mirrors `v1ClusterKubeHunterLogStatus`. */
+/** The state and findings of a kube-hunter scan. Mirrors `v1ClusterKubeHunterLogStatus`. */
 export interface KubeHunterStatus {
-  /** Who asked for it. */
+  /** The user or system component that made the request. */
   actor: Actor | null;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** What was found, by where it was looked for. */
+  /** The kube-hunter results for each scanned location. */
   nodes: Record<string, KubeHunterNode>;
-  /** The uid of the request. */
+  /** The UID of the scan request. */
   request_uid: string;
-  /** When it ran. */
+  /** The start and end time of the scan. */
   scan_time: ScanTime | null;
-  /** Where it is; a free word. */
+  /** The state of the scan, as a free-form string from Palette. */
   state: string;
 }
 
-/** Which cluster a report is about. Mirrors `v1ClusterComplianceScanLogSpec`. */
+/** The cluster and scan type of a report. Mirrors `v1ClusterComplianceScanLogSpec`. */
 export interface ScanReportSpec {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** The kind of scan. */
+  /** The type of scan, such as `kube-bench`. */
   driver_type: string;
 }
 
-/** Reports of scans by their kind. Mirrors `v1ClusterComplianceScanLogs`. */
+/** The compliance scan reports of a cluster, grouped by scan type. Mirrors `v1ClusterComplianceScanLogs`. */
 export interface ScanReports {
-  /** Configuration security. */
+  /** The kube-bench (CIS configuration security) reports. */
   kube_bench: KubeBenchReport[];
-  /** Penetration tests. */
+  /** The kube-hunter (penetration test) reports. */
   kube_hunter: KubeHunterReport[];
-  /** Conformance. */
+  /** The Sonobuoy (conformance) reports. */
   sonobuoy: SonobuoyReport[];
-  /** Software bills of materials. */
+  /** The Syft (software bill of materials) reports. */
   syft: SyftReport[];
 }
 
-/** When a scan ran. Mirrors `v1ClusterScanTime`. */
+/** The start and end time of a scan. Mirrors `v1ClusterScanTime`. */
 export interface ScanTime {
-  /** When it ended. */
+  /** When the scan finished. */
   end_time: string | null;
-  /** When it began. */
+  /** When the scan started. */
   start_time: string | null;
 }
 
-/** A test of conformance. Mirrors `v1SonobuoyLog`. */
+/** The result of one conformance test. Mirrors `v1SonobuoyLog`. */
 export interface SonobuoyFinding {
-  /** What it is, for people. */
+  /** A description of the finding. */
   description: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** What it printed. */
+  /** The output of the test. */
   output: string;
-  /** The file. */
+  /** The file path of the test. */
   path: string;
-  /** How it ended; a free word. */
+  /** The result, as a free-form string. */
   state: string;
 }
 
-/** What one plugin found. Mirrors `v1SonobuoyReport`. */
+/** The results of one Sonobuoy plugin. Mirrors `v1SonobuoyReport`. */
 export interface SonobuoyPlugin {
-  /** How many failed. */
+  /** The number of checks that failed. */
   failed: number;
-  /** What was tested. */
+  /** The result of each check. */
   findings: SonobuoyFinding[];
-  /** The node. */
+  /** The node that the plugin ran on. */
   node: string;
-  /** How many passed. */
+  /** The number of checks that passed. */
   passed: number;
-  /** The plugin. */
+  /** The name of the plugin. */
   plugin: string;
-  /** How it ended; a free word. */
+  /** The result, as a free-form string. */
   state: string;
-  /** How many tests there are. */
+  /** The total number of tests. */
   total: number;
 }
 
-/** A report on conformance. Mirrors `v1ClusterScanLogSonobuoy`. */
+/** A Sonobuoy report on Kubernetes conformance. Mirrors `v1ClusterScanLogSonobuoy`. */
 export interface SonobuoyReport {
-  /** Name and uid. */
+  /** The report's metadata, including its name and UID. */
   metadata: Metadata;
-  /** Which cluster it is about. */
+  /** The cluster and scan type of the report. */
   spec: ScanReportSpec;
-  /** What was found. */
+  /** The state and findings of the scan. */
   status: SonobuoyStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What was found on conformance. Mirrors `v1ClusterSonobuoyLogStatus`. */
+/** The state and findings of a Sonobuoy scan. Mirrors `v1ClusterSonobuoyLogStatus`. */
 export interface SonobuoyStatus {
-  /** Who asked for it. */
+  /** The user or system component that made the request. */
   actor: Actor | null;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** What each plugin found. */
+  /** The results of each Sonobuoy plugin. */
   plugins: Record<string, SonobuoyPlugin>;
-  /** The uid of the request. */
+  /** The UID of the scan request. */
   request_uid: string;
-  /** When it ran. */
+  /** The start and end time of the scan. */
   scan_time: ScanTime | null;
-  /** Where it is; a free word. */
+  /** The state of the scan, as a free-form string from Palette. */
   state: string;
 }
 
-/** What a software bill of materials was made of. Mirrors `v1SyftScanContext`. */
+/** The scope and format of an SBOM scan. Mirrors `v1SyftScanContext`. */
 export interface SyftContext {
-  /** The format. */
+  /** The format of the SBOM. */
   format: string;
-  /** The label selector. */
+  /** The label selector of the scanned pods. */
   label_selector: string;
-  /** The namespace. */
+  /** The namespace that was scanned. */
   namespace: string;
-  /** The pod. */
+  /** The name of the pod that was scanned. */
   pod_name: string;
-  /** Of what: `cluster`, `namespace`, `label-selector` or `pod`. */
+  /** The scope of the scan: `cluster`, `namespace`, `label-selector` or `pod`. */
   scope: string;
 }
 
-/** How many vulnerabilities there are, by how grave they are. Mirrors `v1SyftVulnerabilitySummary`. */
+/** The number of vulnerabilities, by severity. Mirrors `v1SyftVulnerabilitySummary`. */
 export interface SyftCounts {
-  /** The gravest. */
+  /** The number of critical vulnerabilities. */
   critical: number;
-  /** Grave ones. */
+  /** The number of high-severity vulnerabilities. */
   high: number;
-  /** Small ones. */
+  /** The number of low-severity vulnerabilities. */
   low: number;
-  /** Medium ones. */
+  /** The number of medium-severity vulnerabilities. */
   medium: number;
-  /** Negligible ones. */
+  /** The number of negligible vulnerabilities. */
   negligible: number;
-  /** Those of unknown weight. */
+  /** The number of vulnerabilities of unknown severity. */
   unknown: number;
 }
 
-/** The software of an image. Mirrors `v1SyftReport`. */
+/** The packages and vulnerabilities in one container image. Mirrors `v1SyftReport`. */
 export interface SyftImage {
-  /** The software. */
+  /** The software packages in the image. */
   packages: SyftPackage[];
-  /** The image. */
+  /** The name of the container image. */
   image: string;
-  /** Where it runs. */
+  /** The containers that run the image. */
   image_contexts: SyftImageContext[];
-  /** Whether there is a bill of materials to download. */
+  /** Whether an SBOM is available for download. */
   has_sbom: boolean;
-  /** Where it is; a free word. */
+  /** The state of the scan, as a free-form string from Palette. */
   state: string;
-  /** When. */
+  /** When the results were recorded. */
   time: string | null;
-  /** The vulnerabilities. */
+  /** The vulnerabilities that were found. */
   vulnerabilities: SyftVulnerability[];
-  /** How many vulnerabilities there are, by how grave they are. */
+  /** The number of vulnerabilities, by severity. */
   counts: SyftCounts | null;
 }
 
-/** Where an image runs. Mirrors `v1SyftImageContext`. */
+/** A container that runs a scanned image. Mirrors `v1SyftImageContext`. */
 export interface SyftImageContext {
-  /** The container. */
+  /** The name of the container. */
   container_name: string;
-  /** The namespace. */
+  /** The namespace of the pod. */
   namespace: string;
-  /** The pod. */
+  /** The name of the pod. */
   pod_name: string;
 }
 
-/** Software in an image. Mirrors `v1SyftDependency`. */
+/** A software package in a container image. Mirrors `v1SyftDependency`. */
 export interface SyftPackage {
-  /** The name. */
+  /** The name of the package. */
   name: string;
-  /** The kind. */
+  /** The type of the package. */
   kind: string;
-  /** The version. */
+  /** The version of the package. */
   version: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
 
-/** A report on software and its vulnerabilities. Mirrors `v1ClusterScanLogSyft`. */
+/** A Syft report on software packages and their vulnerabilities. Mirrors `v1ClusterScanLogSyft`. */
 export interface SyftReport {
-  /** Name and uid. */
+  /** The report's metadata, including its name and UID. */
   metadata: Metadata;
-  /** Which cluster it is about. */
+  /** The cluster and scan type of the report. */
   spec: ScanReportSpec;
-  /** What was found. */
+  /** The state and findings of the scan. */
   status: SyftStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What software was found. Mirrors `v1ClusterSyftLogStatus`. */
+/** The state and findings of a Syft scan. Mirrors `v1ClusterSyftLogStatus`. */
 export interface SyftStatus {
-  /** Who asked for it. */
+  /** The user or system component that made the request. */
   actor: Actor | null;
-  /** The store that keeps the bills. */
+  /** The backup location that stores the SBOMs. */
   location: Reference | null;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** What was found in each image. */
+  /** The results for each container image. */
   images: SyftImage[];
-  /** The uid of the request. */
+  /** The UID of the scan request. */
   request_uid: string;
-  /** What was scanned. */
+  /** The scope and format of the scan. */
   scan_context: SyftContext | null;
-  /** When it ran. */
+  /** The start and end time of the scan. */
   scan_time: ScanTime | null;
-  /** Where it is; a free word. */
+  /** The state of the scan, as a free-form string from Palette. */
   state: string;
 }
 
-/** A vulnerability of software in an image. Mirrors `v1SyftVulnerability`. */
+/** A vulnerability in a package of a container image. Mirrors `v1SyftVulnerability`. */
 export interface SyftVulnerability {
-  /** The version without it. */
+  /** The package version that fixes the vulnerability. */
   fixed_in: string;
-  /** The version that is installed. */
+  /** The installed version of the package. */
   installed: string;
-  /** The software. */
+  /** The name of the affected package. */
   name: string;
-  /** How grave it is; a free word. */
+  /** The severity, as a free-form string. */
   severity: string;
-  /** The kind. */
+  /** The type of the affected package. */
   kind: string;
-  /** The vulnerability's number, e.g. of CVE. */
+  /** The vulnerability ID, such as a CVE ID. */
   vulnerability: string;
-  /** The same as `kind`. It is not enumerable. */
+  /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }

@@ -4,116 +4,116 @@ import { type CallOptions, Calls, type Secret } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
 /**
- * Whether a delivery arrived. Mirrors `v1SinkSyncStatus.status`.
+ * The result of an audit log delivery. Mirrors `v1SinkSyncStatus.status`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const DeliveryStatus = {
-  /** It did. */
+  /** The delivery succeeded. */
   Success: 'Success',
-  /** It did not. */
+  /** The delivery failed. */
   Failed: 'Failed',
 } as const;
 export type DeliveryStatus = (typeof DeliveryStatus)[keyof typeof DeliveryStatus];
 
-/** Whether the audit log arrives. Mirrors `v1SinkSyncStatus`. */
+/** The status of audit log delivery to a sink. Mirrors `v1SinkSyncStatus`. */
 export interface SinkDelivery {
-  /** When something was last sent. */
+  /** When delivery was last attempted. */
   last_run_time: string | null;
-  /** When something last arrived. */
+  /** When delivery last succeeded. */
   last_success_time: string | null;
-  /** Why nothing arrives. */
+  /** The reason why delivery is failing. */
   message: string;
-  /** Whether the last delivery arrived. */
+  /** The result of the most recent delivery. */
   status: DeliveryStatus | null;
 }
 
-/** An HTTP Event Collector (HEC) of Splunk. Mirrors `v1SplunkSinkSpec`. */
+/** The connection settings for a Splunk HTTP Event Collector (HEC). Mirrors `v1SplunkSinkSpec`. */
 export interface SplunkOptions {
-  /** The collector's address, e.g. `https://stack.splunkcloud.com:8088`. */
+  /** The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`. */
   hec_url: string;
-  /** The collector's token. */
+  /** The HTTP Event Collector token. */
   token: string | Secret;
-  /** The index. By default the token's own. */
+  /** The Splunk index. Default: the token's default index. */
   index?: string | undefined;
-  /** The source. By default the token's own. */
+  /** The Splunk source. Default: the token's default source. */
   source?: string | undefined;
-  /** The certificate authority, in base64. */
+  /** The base64-encoded CA certificate. */
   ca?: string | undefined;
-  /** Whether the certificate is not checked. */
+  /** Whether to skip verification of the server's TLS certificate. */
   insecure_skip_verify?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An audit log in Splunk. Mirrors `v1SplunkSink`. */
+/** A sink that exports the audit log to Splunk. Mirrors `v1SplunkSink`. */
 export interface SplunkSink {
-  /** Name and uid. */
+  /** The Splunk sink's metadata, including its name and UID. */
   metadata: Metadata;
-  /** Where it is. */
+  /** The Splunk HTTP Event Collector that receives the audit log. */
   spec: SplunkSinkSpec;
-  /** How it is. */
+  /** The current status of the Splunk sink. */
   status: SplunkSinkStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** A sink as it is to be. Mirrors `v1SplunkSinkEntity`. */
+/** The desired configuration of a Splunk sink. Mirrors `v1SplunkSinkEntity`. */
 export interface SplunkSinkOptions {
-  /** The name. */
+  /** The name of the Splunk sink. */
   name: string;
-  /** The collector. */
+  /** The Splunk HTTP Event Collector that receives the audit log. */
   collector: SplunkOptions;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** An HTTP Event Collector (HEC) of Splunk. Mirrors `v1SplunkSinkSpec`. */
+/** The connection settings for a Splunk HTTP Event Collector (HEC). Mirrors `v1SplunkSinkSpec`. */
 export interface SplunkSinkSpec {
-  /** The collector's address. */
+  /** The URL of the HTTP Event Collector. */
   hec_url: string;
-  /** The index; the token's own if it is empty. */
+  /** The Splunk index. Empty means the token's default index. */
   index: string;
-  /** The source; the token's own if it is empty. */
+  /** The Splunk source. Empty means the token's default source. */
   source: string;
-  /** How the connection is secured. */
+  /** The TLS settings for the connection. */
   tls: SplunkTls | null;
-  /** The collector's token. */
+  /** The HTTP Event Collector token. */
   token: string | null;
 }
 
-/** How an audit log in Splunk is. Mirrors `v1SinkStatus`. */
+/** The delivery status of a Splunk sink. Mirrors `v1SinkStatus`. */
 export interface SplunkSinkStatus {
-  /** The last delivery. */
+  /** The status of the most recent delivery. */
   sync: SinkDelivery | null;
 }
 
-/** How the connection to Splunk is secured. Mirrors `v1TlsCA`. */
+/** The TLS settings for connecting to Splunk. Mirrors `v1TlsCA`. */
 export interface SplunkTls {
-  /** The certificate authority, in base64. */
+  /** The base64-encoded CA certificate. */
   ca: string;
-  /** Whether these settings hold. */
+  /** Whether the custom TLS settings are enabled. */
   is_enabled: boolean;
-  /** Whether the certificate is not checked. */
+  /** Whether to skip verification of the server's TLS certificate. */
   insecure_skip_verify: boolean;
 }
 
-/** The tenant's audit log in Splunk, by the uid that `Client.whoami` tells. */
+/** Manages the export of the tenant's audit log to Splunk. Get the tenant UID from `Client.whoami`. */
 export class SplunkSinks extends Calls {
   /** The tenant uid. */
   declare readonly tenant_uid: string;
 
-  /** The same as `tenant_uid`. */
+  /** Alias of `tenant_uid`. */
   get tenantUid(): string {
     return this.tenant_uid;
   }
 
   /**
-   * A sink.
+   * Gets a Splunk sink.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+   * Calls `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such splunk sink.
    */
@@ -122,20 +122,20 @@ export class SplunkSinks extends Calls {
   }
 
   /**
-   * Sends the audit log to Splunk and returns the sink's uid.
+   * Creates a Splunk sink for the audit log and returns its UID.
    *
-   * Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
+   * Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
    *
-   * @throws `ALREADY_EXISTS` if the tenant has one.
+   * @throws `ALREADY_EXISTS` if the tenant already has a Splunk sink.
    */
   async create(options: SplunkSinkOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('SplunkSinks.create', {}, options, call);
   }
 
   /**
-   * Replaces a sink.
+   * Replaces a Splunk sink.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+   * Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such splunk sink.
    */
@@ -144,9 +144,9 @@ export class SplunkSinks extends Calls {
   }
 
   /**
-   * Deletes a sink: the audit log goes to Splunk no more.
+   * Deletes a Splunk sink, which stops the export of the audit log.
    *
-   * Mirrors `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+   * Calls `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such splunk sink.
    */
@@ -155,9 +155,9 @@ export class SplunkSinks extends Calls {
   }
 
   /**
-   * Checks whether Palette reaches a collector of Splunk.
+   * Checks whether Palette can reach a Splunk HTTP Event Collector.
    *
-   * Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
+   * Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
    *
    * @throws `NOT_FOUND` if there is no such splunk sink.
    */

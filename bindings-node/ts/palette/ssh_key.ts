@@ -5,33 +5,33 @@ import type { Metadata } from './metadata.js';
 
 /** A public SSH key. Mirrors `v1UserAssetSsh`. */
 export interface SshKey {
-  /** Name and uid. */
+  /** The SSH key's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the SSH key. */
   spec: SshKeySpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which keys to list, and in which order. */
+/** Filter and sort options for listing SSH keys. */
 export interface SshKeyFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A public SSH key as it is to be. Mirrors `v1UserAssetSshEntity`. */
+/** The desired configuration of a public SSH key. Mirrors `v1UserAssetSshEntity`. */
 export interface SshKeyOptions {
-  /** The name. */
+  /** The name of the SSH key. */
   name: string;
-  /** The key, like a line of `authorized_keys`. */
+  /** The public key, in `authorized_keys` format. */
   public_key: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
@@ -41,23 +41,23 @@ export interface SshKeySpec {
   public_key: string;
 }
 
-/** SSH keys. */
+/** Manages SSH keys. */
 export class SshKeys extends Calls {
   /**
-   * All of them.
+   * Lists all SSH keys.
    *
-   * Mirrors `GET /v1/users/assets/sshkeys`.
+   * Calls `GET /v1/users/assets/sshkeys`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(filter?: SshKeyFilter & CallOptions, call?: CallOptions): Promise<List<SshKey>> {
     return this._list('SshKeys.list', {}, definite(filter), call);
   }
 
   /**
-   * One key.
+   * Gets an SSH key.
    *
-   * Mirrors `GET /v1/users/assets/sshkeys/{uid}`.
+   * Calls `GET /v1/users/assets/sshkeys/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such ssh key.
    */
@@ -66,20 +66,20 @@ export class SshKeys extends Calls {
   }
 
   /**
-   * Stores a key and returns its uid.
+   * Stores an SSH public key and returns its UID.
    *
-   * Mirrors `POST /v1/users/assets/sshkeys`.
+   * Calls `POST /v1/users/assets/sshkeys`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: SshKeyOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('SshKeys.create', {}, options, call);
   }
 
   /**
-   * Replaces a key. Clusters keep what they have.
+   * Replaces an SSH key. Existing clusters keep the old key.
    *
-   * Mirrors `PUT /v1/users/assets/sshkeys/{uid}`.
+   * Calls `PUT /v1/users/assets/sshkeys/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such ssh key.
    */
@@ -88,9 +88,9 @@ export class SshKeys extends Calls {
   }
 
   /**
-   * Deletes a key. Clusters keep what they have.
+   * Deletes an SSH key. Existing clusters keep the key.
    *
-   * Mirrors `DELETE /v1/users/assets/sshkeys/{uid}`.
+   * Calls `DELETE /v1/users/assets/sshkeys/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such ssh key.
    */

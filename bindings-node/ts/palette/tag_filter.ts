@@ -4,38 +4,38 @@ import { type CallOptions, Calls, type Many, type Pages } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
 /**
- * How conditions belong together. Mirrors `v1SearchFilterConjunctionOperator`.
+ * The logical operator that combines conditions. Mirrors `v1SearchFilterConjunctionOperator`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const Conjunction = {
-  /** All must hold. */
+  /** All conditions must match. */
   And: 'and',
-  /** One must hold. */
+  /** At least one condition must match. */
   Or: 'or',
 } as const;
 export type Conjunction = (typeof Conjunction)[keyof typeof Conjunction];
 
 /**
- * How a tag is compared. Mirrors `v1SearchFilterKeyValueOperator`.
+ * The operator that compares a tag with a list of values. Mirrors `v1SearchFilterKeyValueOperator`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const TagOperator = {
-  /** It is one of the values. */
+  /** The tag's value equals one of the listed values. */
   Equals: 'eq',
 } as const;
 export type TagOperator = (typeof TagOperator)[keyof typeof TagOperator];
 
 /** A condition on a tag. Mirrors `v1TagFilterItem`. */
 export interface TagCondition {
-  /** The key. */
+  /** The tag key to test. */
   key: string;
-  /** Whether it must not hold. */
+  /** Whether to negate the condition. */
   negation: boolean;
-  /** How it is compared. */
+  /** The comparison operator. */
   operator: TagOperator | null;
-  /** The values, in YAML. */
+  /** The tag values to compare against. */
   values: string[];
 }
 
@@ -43,89 +43,89 @@ export interface TagCondition {
 export interface TagConditionOptions {
   /** The tag's key. */
   key: string;
-  /** Whether it must not hold. */
+  /** Whether to negate the condition. */
   negation?: boolean | undefined;
-  /** How they are compared. */
+  /** The comparison operator. */
   operator?: TagOperator | undefined;
-  /** The values, of which the tag must have one. */
+  /** The tag values to compare against. The tag must have one of them. */
   values?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Conditions on tags. Mirrors `v1TagFilterGroup`. */
+/** A group of tag conditions, combined with AND or OR. Mirrors `v1TagFilterGroup`. */
 export interface TagConditions {
-  /** Whether all must hold or one. */
+  /** Whether all conditions must match (AND) or at least one (OR). */
   conjunction: Conjunction | null;
-  /** The conditions. */
+  /** The tag conditions. */
   filters: TagCondition[];
 }
 
-/** A tag filter. Mirrors `v1TagFilterSummary`. */
+/** A tag filter, which selects the resources that resource roles apply to. Mirrors `v1TagFilterSummary`. */
 export interface TagFilter {
-  /** Name and uid. */
+  /** The tag filter's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the tag filter. */
   spec: TagFilterSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** A tag filter as it is to be. Mirrors `v1TagFilter`. */
+/** The desired configuration of a tag filter. Mirrors `v1TagFilter`. */
 export interface TagFilterOptions {
-  /** The name. */
+  /** The name of the tag filter. */
   name: string;
-  /** Whether all conditions must hold, or one. */
+  /** Whether all conditions must match (AND) or at least one (OR). */
   conjunction?: Conjunction | undefined;
-  /** The conditions. */
+  /** The tag conditions. */
   conditions?: Many<TagConditionOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Which tags a filter lets through. Mirrors `v1TagFilterSpec`. */
+/** The conditions of a tag filter. Mirrors `v1TagFilterSpec`. */
 export interface TagFilterSpec {
-  /** The conditions. */
+  /** The conditions that a resource's tags must satisfy. */
   group: TagConditions | null;
 }
 
-/** A tag filter in a list. Mirrors `v1FilterSummary`. */
+/** A summary of a tag filter, as returned by list calls. Mirrors `v1FilterSummary`. */
 export interface TagFilterSummary {
-  /** Name and uid. */
+  /** The tag filter's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the tag filter. */
   spec: TagFilterSummarySpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a listed filter is. Mirrors `v1FilterSummarySpec`. */
+/** The filter type in a tag filter summary. Mirrors `v1FilterSummarySpec`. */
 export interface TagFilterSummarySpec {
-  /** The kind. */
+  /** The type of the filter. */
   filter_type: string;
 }
 
-/** Tag filters of the tenant. */
+/** Manages the tenant's tag filters, which select resources for resource roles. */
 export class TagFilters extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the tag filters, one page at a time.
    *
-   * Mirrors `GET /v1/filters`.
+   * Calls `GET /v1/filters`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(call?: CallOptions): Pages<TagFilterSummary> {
     return this._pages('TagFilters.list', {}, () => ({}), call);
   }
 
   /**
-   * One filter.
+   * Gets a tag filter.
    *
-   * Mirrors `GET /v1/filters/tag/{uid}`.
+   * Calls `GET /v1/filters/tag/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such tag filter.
    */
@@ -134,20 +134,20 @@ export class TagFilters extends Calls {
   }
 
   /**
-   * Creates a filter and returns its uid.
+   * Creates a tag filter and returns its UID.
    *
-   * Mirrors `POST /v1/filters/tag`.
+   * Calls `POST /v1/filters/tag`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: TagFilterOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('TagFilters.create', {}, options, call);
   }
 
   /**
-   * Replaces a filter.
+   * Replaces a tag filter.
    *
-   * Mirrors `PUT /v1/filters/tag/{uid}`.
+   * Calls `PUT /v1/filters/tag/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such tag filter.
    */
@@ -156,9 +156,9 @@ export class TagFilters extends Calls {
   }
 
   /**
-   * Deletes a filter.
+   * Deletes a tag filter.
    *
-   * Mirrors `DELETE /v1/filters/tag/{uid}`.
+   * Calls `DELETE /v1/filters/tag/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such tag filter.
    */

@@ -5,75 +5,75 @@ import type { Metadata, Reference } from './metadata.js';
 import type { ProjectRoles, ProjectRolesOptions, ResourceRoles, ResourceRolesOptions, Role } from './role.js';
 import type { ProjectWorkspaceRoles, WorkspaceRolesOptions } from './workspace_role.js';
 
-/** A team. Mirrors `v1Team`. */
+/** A team: a group of users who share roles. Mirrors `v1Team`. */
 export interface Team {
-  /** Name and uid. */
+  /** The team's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the team. */
   spec: TeamSpec;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Which teams to list, and in which order. */
+/** Filter and sort options for listing teams. */
 export interface TeamFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A team as it is to be. Mirrors `v1Team`. */
+/** The desired configuration of a team. Mirrors `v1Team`. */
 export interface TeamOptions {
-  /** Annotations. */
+  /** The annotations of the team. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the team. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the team. */
   name: string;
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** Where it comes from. */
+  /** The sources that the team originates from. */
   sources?: Many<string> | undefined;
-  /** The users' uids. */
+  /** The UIDs of the team's members. */
   users?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who is in a team, and what it may do. Mirrors `v1TeamSpec`. */
+/** The members and roles of a team. Mirrors `v1TeamSpec`. */
 export interface TeamSpec {
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles: string[];
-  /** Where it comes from. */
+  /** The sources that the team originates from. */
   sources: string[];
-  /** The users' uids. */
+  /** The UIDs of the team's members. */
   users: string[];
 }
 
-/** Teams. */
+/** Manages teams. */
 export class Teams extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the teams, one page at a time.
    *
-   * Mirrors `GET /v1/teams`.
+   * Calls `GET /v1/teams`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: TeamFilter & CallOptions, call?: CallOptions): Pages<Team> {
     return this._pages('Teams.list', {}, () => definite(filter), call);
   }
 
   /**
-   * One team.
+   * Gets a team.
    *
-   * Mirrors `GET /v1/teams/{uid}`.
+   * Calls `GET /v1/teams/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -82,11 +82,11 @@ export class Teams extends Calls {
   }
 
   /**
-   * Creates a team and returns its uid.
+   * Creates a team and returns its UID.
    *
-   * Mirrors `POST /v1/teams`.
+   * Calls `POST /v1/teams`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: TeamOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Teams.create', {}, options, call);
@@ -95,7 +95,7 @@ export class Teams extends Calls {
   /**
    * Replaces a team.
    *
-   * Mirrors `PUT /v1/teams/{uid}`.
+   * Calls `PUT /v1/teams/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -104,9 +104,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Deletes a team. Its users stay.
+   * Deletes a team. Its users are not deleted.
    *
-   * Mirrors `DELETE /v1/teams/{uid}`.
+   * Calls `DELETE /v1/teams/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -115,9 +115,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * The roles in the tenant.
+   * Lists the team's tenant roles.
    *
-   * Mirrors `GET /v1/teams/{uid}/roles`.
+   * Calls `GET /v1/teams/{uid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -126,9 +126,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Makes these the only roles in the tenant.
+   * Replaces all of the team's tenant roles.
    *
-   * Mirrors `PUT /v1/teams/{uid}/roles`.
+   * Calls `PUT /v1/teams/{uid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -137,9 +137,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * The roles in each project.
+   * Lists the team's roles in each project.
    *
-   * Mirrors `GET /v1/teams/{uid}/projects`.
+   * Calls `GET /v1/teams/{uid}/projects`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -148,9 +148,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Makes these the only roles in projects.
+   * Replaces all of the team's project roles.
    *
-   * Mirrors `PUT /v1/teams/{uid}/projects`.
+   * Calls `PUT /v1/teams/{uid}/projects`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -159,9 +159,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * The roles that hold for resources with certain tags.
+   * Lists the team's resource roles, which apply to resources that match tag filters.
    *
-   * Mirrors `GET /v1/teams/{uid}/resourceRoles`.
+   * Calls `GET /v1/teams/{uid}/resourceRoles`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -170,9 +170,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Adds roles that hold for resources with certain tags.
+   * Assigns resource roles to the team. They apply to resources that match tag filters.
    *
-   * Mirrors `POST /v1/teams/{uid}/resourceRoles`.
+   * Calls `POST /v1/teams/{uid}/resourceRoles`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -181,9 +181,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Changes roles that hold for resources with certain tags.
+   * Updates one of the team's resource role assignments.
    *
-   * Mirrors `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
+   * Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -197,9 +197,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * The roles in each workspace, by project.
+   * Lists the team's roles in each workspace, grouped by project.
    *
-   * Mirrors `GET /v1/workspaces/teams/{teamUid}/roles`.
+   * Calls `GET /v1/workspaces/teams/{teamUid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
@@ -208,9 +208,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Makes these the only roles in workspaces.
+   * Replaces all of the team's workspace roles.
    *
-   * Mirrors `PUT /v1/workspaces/teams/{teamUid}/roles`.
+   * Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such team.
    */

@@ -8,67 +8,73 @@ import type { PasswordPolicy, PasswordPolicyOptions } from './password_policy.js
 import type { ResourceLimit, ResourceLimitOptions } from './resource_limit.js';
 
 /**
- * Whether users get their roles as role bindings in clusters by themselves. Mirrors
+ * Whether Palette automatically creates Kubernetes role bindings from users' Palette roles. Mirrors
  * `v1TenantClusterRbacSettings.automaticClusterRoleBinding`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const AutomaticRoleBinding = {
-  /** Nothing is said. */
+  /** The setting has not been configured. */
   Unset: 'none',
-  /** They do. */
+  /** Role bindings are created automatically. */
   Enabled: 'enabled',
-  /** They do not. */
+  /** Role bindings are not created automatically. */
   Disabled: 'disabled',
 } as const;
 export type AutomaticRoleBinding = (typeof AutomaticRoleBinding)[keyof typeof AutomaticRoleBinding];
 
-/** What holds for all clusters of a project. Mirrors `v1ProjectClusterSettings`. */
+/** The settings that apply to all clusters in a project. Mirrors `v1ProjectClusterSettings`. */
 export interface ProjectClusterSettings {
-  /** Whether nodes that fail are replaced by themselves. */
+  /** The settings for automatic replacement of unhealthy nodes. */
   remediation: RemediationSettings | null;
-  /** What holds for the tenant. */
+  /** The tenant-wide cluster settings. */
   tenant_cluster_settings: TenantClusterSettings | null;
 }
 
-/** Whether nodes that fail are replaced by themselves. Mirrors `v1NodesAutoRemediationSettings`. */
+/**
+ * The desired settings for node auto-remediation, which replaces unhealthy nodes automatically. Mirrors
+ * `v1NodesAutoRemediationSettings`.
+ */
 export interface RemediationOptions {
-  /** Whether they are left as they are. */
+  /** Whether auto-remediation is turned off, so that unhealthy nodes are not replaced. */
   is_disabled?: boolean | undefined;
-  /** Whether the setting holds. */
+  /** Whether this setting is in effect. */
   is_enabled?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Whether nodes that fail are replaced by themselves. Mirrors `v1NodesAutoRemediationSettings`. */
+/**
+ * The settings for node auto-remediation, which replaces unhealthy nodes automatically. Mirrors
+ * `v1NodesAutoRemediationSettings`.
+ */
 export interface RemediationSettings {
-  /** Whether they are left as they are. */
+  /** Whether auto-remediation is turned off, so that unhealthy nodes are not replaced. */
   is_disabled: boolean;
-  /** Whether the setting holds. */
+  /** Whether this setting is in effect. */
   is_enabled: boolean;
 }
 
-/** What holds for all clusters of the tenant. Mirrors `v1TenantClusterSettings`. */
+/** The settings that apply to all clusters in the tenant. Mirrors `v1TenantClusterSettings`. */
 export interface TenantClusterSettings {
-  /** Whether nodes that fail are replaced by themselves. */
+  /** The settings for automatic replacement of unhealthy nodes. */
   remediation: RemediationSettings | null;
 }
 
-/** Settings of the tenant, by the uid that `Client.whoami` tells. */
+/** Manages the tenant's settings. Get the tenant UID from `Client.whoami`. */
 export class TenantSettings extends Calls {
   /** The tenant uid. */
   declare readonly tenant_uid: string;
 
-  /** The same as `tenant_uid`. */
+  /** Alias of `tenant_uid`. */
   get tenantUid(): string {
     return this.tenant_uid;
   }
 
   /**
-   * How long a session lasts, in minutes.
+   * Gets the session timeout, in minutes.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/authTokenSettings`.
+   * Calls `GET /v1/tenants/{tenantUid}/authTokenSettings`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -77,9 +83,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Sets how long a session lasts, in minutes.
+   * Sets the session timeout, in minutes.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
+   * Calls `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -88,9 +94,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * What holds for all clusters.
+   * Gets the settings that apply to all clusters in the tenant.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
+   * Calls `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -99,9 +105,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Says whether nodes that fail are replaced by themselves.
+   * Sets whether unhealthy nodes are replaced automatically across the tenant.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+   * Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -110,9 +116,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Whether users get their roles as role bindings in clusters by themselves.
+   * Checks whether Palette automatically creates cluster role bindings from users' roles.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+   * Calls `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -121,9 +127,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Says whether users get their roles as role bindings in clusters by themselves.
+   * Sets whether Palette automatically creates cluster role bindings from users' roles.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+   * Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -132,9 +138,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * What the virtual clusters of each user may use.
+   * Gets the resource quota for each user's virtual clusters.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
+   * Calls `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -143,9 +149,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Says what the virtual clusters of each user may use.
+   * Sets the resource quota for each user's virtual clusters.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
+   * Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -154,9 +160,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Whether users do not see the cluster groups of the installation.
+   * Checks whether system-scoped cluster groups are hidden from users.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+   * Calls `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -165,9 +171,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Hides the cluster groups of the installation from users, or shows them.
+   * Sets whether system-scoped cluster groups are hidden from the tenant's users.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+   * Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -176,9 +182,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * What may be used although it does not comply with FIPS.
+   * Gets the tenant's settings for non-FIPS features.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/preferences/fips`.
+   * Calls `GET /v1/tenants/{tenantUid}/preferences/fips`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -187,9 +193,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Says what may be used although it does not comply with FIPS.
+   * Sets which non-FIPS features the tenant allows.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/preferences/fips`.
+   * Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -198,9 +204,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * The login banner.
+   * Gets the tenant's login banner.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/loginBanner`.
+   * Calls `GET /v1/tenants/{tenantUid}/loginBanner`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -211,7 +217,7 @@ export class TenantSettings extends Calls {
   /**
    * Replaces the login banner.
    *
-   * Mirrors `PUT /v1/tenants/{tenantUid}/loginBanner`.
+   * Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -220,9 +226,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * The password policy.
+   * Gets the tenant's password policy.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/password/policy`.
+   * Calls `GET /v1/tenants/{tenantUid}/password/policy`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -233,7 +239,7 @@ export class TenantSettings extends Calls {
   /**
    * Replaces the password policy.
    *
-   * Mirrors `POST /v1/tenants/{tenantUid}/password/policy`.
+   * Calls `POST /v1/tenants/{tenantUid}/password/policy`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -242,9 +248,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * The limits of all kinds of resources.
+   * Lists the tenant's limits for all kinds of resources.
    *
-   * Mirrors `GET /v1/tenants/{tenantUid}/resourceLimits`.
+   * Calls `GET /v1/tenants/{tenantUid}/resourceLimits`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
@@ -253,9 +259,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Changes limits; those of other kinds stay.
+   * Updates the given resource limits. Other limits are kept.
    *
-   * Mirrors `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
+   * Calls `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */

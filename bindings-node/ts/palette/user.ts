@@ -5,63 +5,63 @@ import type { Metadata, Reference } from './metadata.js';
 import type { ProjectRoles, ProjectRolesOptions, ResourceRoles, ResourceRolesOptions, Role } from './role.js';
 import type { ProjectWorkspaceRoles, WorkspaceRolesOptions } from './workspace_role.js';
 
-/** A user as it is to be. Mirrors `v1UserUpdateEntity`. */
+/** The desired configuration of a user. Mirrors `v1UserUpdateEntity`. */
 export interface UpdateUser {
-  /** The name. */
+  /** The name of the user. */
   name: string;
-  /** The e-mail address. */
+  /** The user's email address. */
   email: string;
-  /** The first name. */
+  /** The user's first name. */
   first_name?: string | undefined;
-  /** The last name. */
+  /** The user's last name. */
   last_name?: string | undefined;
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Who the credentials belong to. Mirrors `v1UserInfo`. */
+/** The user that the client's credentials belong to. Mirrors `v1UserInfo`. */
 export interface User {
-  /** The user's uid. */
+  /** The UID of the user. */
   user_uid: string;
-  /** The tenant's uid. */
+  /** The UID of the tenant. */
   tenant_uid: string;
   /** The organization's name. */
   org_name: string;
 }
 
-/** A user. Mirrors `v1User`. */
+/** A Palette user account. Mirrors `v1User`. */
 export interface UserAccount {
-  /** Name and uid. */
+  /** The user's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the user. */
   spec: UserAccountSpec;
-  /** How it is. */
+  /** The current status of the user. */
   status: UserAccountStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Who a user is. Mirrors `v1UserSpec`. */
+/** The name, email address and roles of a user. Mirrors `v1UserSpec`. */
 export interface UserAccountSpec {
-  /** The e-mail address. */
+  /** The user's email address. */
   email_id: string;
-  /** The first name. */
+  /** The user's first name. */
   first_name: string;
-  /** The last name. */
+  /** The user's last name. */
   last_name: string;
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles: string[];
 }
 
-/** Whether a user can log in. Mirrors `v1UserStatus`. */
+/** The status of a user account. Mirrors `v1UserStatus`. */
 export interface UserAccountStatus {
-  /** The address at which the user sets a password. */
+  /** The link at which the user activates the account and sets a password. */
   activation_link: string;
-  /** Whether it is active. */
+  /** Whether the user account is active. */
   is_active: boolean;
   /** Whether the password is being reset. */
   is_password_resetting: boolean;
@@ -69,120 +69,120 @@ export interface UserAccountStatus {
   last_sign_in: string | null;
 }
 
-/** Which users to list, and in which order. */
+/** Filter and sort options for listing users. */
 export interface UserFilter {
-  /** A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks. */
+  /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
-  /** An order like `metadata.name=1`; `-1` means descending. */
+  /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
   order_by?: string;
-  /** The fields to answer. All by default. */
+  /** The fields to include in the response. Default: all fields. */
   fields?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A new user. Mirrors `v1UserEntity`. */
+/** Settings for a new user. Mirrors `v1UserEntity`. */
 export interface UserOptions {
-  /** The name. */
+  /** The name of the user. */
   name: string;
-  /** The e-mail address, to which the invitation goes. */
+  /** The user's email address. Palette sends the invitation there. */
   email: string;
-  /** The first name. */
+  /** The user's first name. */
   first_name?: string | undefined;
-  /** The last name. */
+  /** The user's last name. */
   last_name?: string | undefined;
-  /** How the user logs in. */
+  /** The login method of the user. */
   login_mode?: string | undefined;
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** The teams' uids. */
+  /** The UIDs of the teams to add the user to. */
   teams?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** The roles of a user in the tenant. Mirrors `v1UserRolesEntity`. */
 export interface UserRoles {
-  /** The roles that come from teams. */
+  /** The roles that are inherited from teams. */
   inherited_roles: Reference[];
-  /** The roles. */
+  /** The assigned roles. */
   roles: Reference[];
 }
 
-/** Which users to search for. Mirrors `v1UsersFilterSpec`. */
+/** A filter for searching users. Mirrors `v1UsersFilterSpec`. */
 export interface UserSearch {
-  /** Exactly this name. */
+  /** Only results with exactly this name. */
   name?: string;
-  /** A part of the name. */
+  /** Only results whose name contains this text. */
   name_contains?: string;
-  /** Exactly this e-mail address. */
+  /** Only the user with exactly this email address. */
   email?: string;
-  /** A part of the e-mail address. */
+  /** Only users whose email address contains this text. */
   email_contains?: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A user in a list, with roles, teams and projects. Mirrors `v1UserSummary`. */
+/** A summary of a user, including roles, teams and projects. Mirrors `v1UserSummary`. */
 export interface UserSummary {
-  /** Name and uid. */
+  /** The user's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the user. */
   spec: UserSummarySpec;
-  /** How it is. */
+  /** The current status of the user. */
   status: UserAccountStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** Who a listed user is. Mirrors `v1UserSpecSummary`. */
+/** The name, roles, teams and projects in a user summary. Mirrors `v1UserSpecSummary`. */
 export interface UserSummarySpec {
-  /** The e-mail address. */
+  /** The user's email address. */
   email_id: string;
-  /** The first name. */
+  /** The user's first name. */
   first_name: string;
-  /** The last name. */
+  /** The user's last name. */
   last_name: string;
-  /** The projects. */
+  /** The projects that the user can access. */
   projects: Reference[];
-  /** How many projects there are. */
+  /** The number of projects that the user can access. */
   projects_count: number;
-  /** The roles. */
+  /** The assigned roles. */
   roles: Reference[];
-  /** The teams. */
+  /** The teams that the user belongs to. */
   teams: Reference[];
 }
 
-/** Users of the tenant. */
+/** Manages the users of the tenant. */
 export class Users extends Calls {
   /**
-   * All of them, page by page.
+   * Lists the users, one page at a time.
    *
-   * Mirrors `GET /v1/users`.
+   * Calls `GET /v1/users`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   list(filter?: UserFilter & CallOptions, call?: CallOptions): Pages<UserAccount> {
     return this._pages('Users.list', {}, () => definite(filter), call);
   }
 
   /**
-   * Users with their roles, teams and projects.
+   * Searches for users. The results include their roles, teams and projects.
    *
-   * Mirrors `POST /v1/users/summary`.
+   * Calls `POST /v1/users/summary`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async search(filter?: UserSearch & CallOptions, call?: CallOptions): Promise<List<UserSummary>> {
     return this._list('Users.search', {}, definite(filter), call);
   }
 
   /**
-   * One user.
+   * Gets a user.
    *
-   * Mirrors `GET /v1/users/{uid}`.
+   * Calls `GET /v1/users/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -191,20 +191,20 @@ export class Users extends Calls {
   }
 
   /**
-   * Invites a user and returns the uid.
+   * Invites a user and returns the UID.
    *
-   * Mirrors `POST /v1/users`.
+   * Calls `POST /v1/users`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: UserOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Users.create', {}, options, call);
   }
 
   /**
-   * Replaces a user's name, address and roles.
+   * Replaces a user's name, email address and roles.
    *
-   * Mirrors `PUT /v1/users/{uid}`.
+   * Calls `PUT /v1/users/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -215,7 +215,7 @@ export class Users extends Calls {
   /**
    * Deletes a user.
    *
-   * Mirrors `DELETE /v1/users/{uid}`.
+   * Calls `DELETE /v1/users/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -224,9 +224,9 @@ export class Users extends Calls {
   }
 
   /**
-   * The roles in the tenant.
+   * Lists the user's tenant roles.
    *
-   * Mirrors `GET /v1/users/{uid}/roles`.
+   * Calls `GET /v1/users/{uid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -235,9 +235,9 @@ export class Users extends Calls {
   }
 
   /**
-   * Makes these the only roles in the tenant.
+   * Replaces all of the user's tenant roles.
    *
-   * Mirrors `PUT /v1/users/{uid}/roles`.
+   * Calls `PUT /v1/users/{uid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -246,9 +246,9 @@ export class Users extends Calls {
   }
 
   /**
-   * The roles in each project.
+   * Lists the user's roles in each project.
    *
-   * Mirrors `GET /v1/users/{uid}/projects`.
+   * Calls `GET /v1/users/{uid}/projects`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -257,9 +257,9 @@ export class Users extends Calls {
   }
 
   /**
-   * Makes these the only roles in projects.
+   * Replaces all of the user's project roles.
    *
-   * Mirrors `PUT /v1/users/{uid}/projects`.
+   * Calls `PUT /v1/users/{uid}/projects`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -268,9 +268,9 @@ export class Users extends Calls {
   }
 
   /**
-   * The roles that hold for resources with certain tags.
+   * Lists the user's resource roles, which apply to resources that match tag filters.
    *
-   * Mirrors `GET /v1/users/{uid}/resourceRoles`.
+   * Calls `GET /v1/users/{uid}/resourceRoles`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -279,9 +279,9 @@ export class Users extends Calls {
   }
 
   /**
-   * Adds roles that hold for resources with certain tags.
+   * Assigns resource roles to the user. They apply to resources that match tag filters.
    *
-   * Mirrors `POST /v1/users/{uid}/resourceRoles`.
+   * Calls `POST /v1/users/{uid}/resourceRoles`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -290,9 +290,9 @@ export class Users extends Calls {
   }
 
   /**
-   * Removes roles that hold for resources with certain tags.
+   * Removes a resource role assignment from the user.
    *
-   * Mirrors `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
+   * Calls `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -305,9 +305,9 @@ export class Users extends Calls {
   }
 
   /**
-   * The roles in each workspace, by project.
+   * Lists the user's roles in each workspace, grouped by project.
    *
-   * Mirrors `GET /v1/workspaces/users/{userUid}/roles`.
+   * Calls `GET /v1/workspaces/users/{userUid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
@@ -316,9 +316,9 @@ export class Users extends Calls {
   }
 
   /**
-   * Makes these the only roles in workspaces.
+   * Replaces all of the user's workspace roles.
    *
-   * Mirrors `PUT /v1/workspaces/users/{userUid}/roles`.
+   * Calls `PUT /v1/workspaces/users/{userUid}/roles`.
    *
    * @throws `NOT_FOUND` if there is no such user.
    */

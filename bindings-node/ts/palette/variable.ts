@@ -4,12 +4,12 @@ import type { Many } from '../calls.js';
 import type { Variable } from './cluster_profile.js';
 
 /**
- * What the value of a variable is. Mirrors `v1VariableFormat`.
+ * The data type of a profile variable. Mirrors `v1VariableFormat`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const VariableFormat = {
-  /** Text. */
+  /** A text string. */
   Text: 'string',
   /** A number. */
   Number: 'number',
@@ -17,168 +17,168 @@ export const VariableFormat = {
   Boolean: 'boolean',
   /** An IPv4 address. */
   Ipv4: 'ipv4',
-  /** An IPv4 network. */
+  /** An IPv4 CIDR. */
   Ipv4Cidr: 'ipv4cidr',
   /** An IPv6 address. */
   Ipv6: 'ipv6',
-  /** A version. */
+  /** A version number. */
   Version: 'version',
-  /** Anything, in base64. */
+  /** Base64-encoded data. */
   Base64: 'base64',
 } as const;
 export type VariableFormat = (typeof VariableFormat)[keyof typeof VariableFormat];
 
 /**
- * How people enter a value. Mirrors `v1VariableInputType`.
+ * The input control that the Palette console shows for a variable. Mirrors `v1VariableInputType`.
  *
- * Newer servers may send others.
+ * A newer server may return other values.
  */
 export const VariableInput = {
-  /** In one line. */
+  /** A single-line text field. */
   Text: 'text',
-  /** By choosing. */
+  /** A dropdown list. */
   Dropdown: 'dropdown',
-  /** In several lines. */
+  /** A multi-line text field. */
   Multiline: 'multiline',
 } as const;
 export type VariableInput = (typeof VariableInput)[keyof typeof VariableInput];
 
 /** A variable of a profile with its value on a cluster. Mirrors `v1SpectroClusterVariableResponse`. */
 export interface ClusterVariable {
-  /** The value if none is given. */
+  /** The default value of the variable. */
   default_value: string;
-  /** What it is, for people. */
+  /** A description of the variable. */
   description: string;
-  /** The name for people. */
+  /** The display name of the variable. */
   display_name: string;
-  /** The format. */
+  /** The expected format of the value. */
   format: VariableFormat | null;
-  /** Whether people do not see it. */
+  /** Whether the variable is hidden in the Palette console. */
   hidden: boolean;
-  /** Whether it cannot be changed once a cluster has it. */
+  /** Whether the value cannot be changed after it is set on a cluster. */
   immutable: boolean;
-  /** How people enter it. */
+  /** The input control that the Palette console shows for the variable. */
   input_type: VariableInput | null;
-  /** Whether it is secret; the server then shows a mask. */
+  /** Whether the value is sensitive. Palette masks sensitive values in responses. */
   is_sensitive: boolean;
-  /** The name. */
+  /** The name of the variable. */
   name: string;
-  /** What to choose from. */
+  /** The choices available for the variable. */
   options: VariableChoice[];
-  /** What the value must match. */
+  /** A regular expression that the value must match. */
   regex: string;
   /** Whether a value is required. */
   required: boolean;
-  /** The value on this cluster; a mask if it is secret. */
+  /** The value on this cluster. Masked if the variable is sensitive. */
   value: string;
 }
 
 /** The variables of one profile on a cluster. Mirrors `v1SpectroClusterVariables`. */
 export interface ClusterVariables {
-  /** The profile's uid. */
+  /** The UID of the profile. */
   profile_uid: string;
-  /** The variables. */
+  /** The variables and their values on the cluster. */
   variables: ClusterVariable[];
 }
 
 /** Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`. */
 export interface ProfileValuesOptions {
-  /** The profile's uid. */
+  /** The UID of the profile. */
   profile_uid: string;
-  /** The variables. */
+  /** The variables and the values to set. */
   variables?: Many<Variable> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A variable of a profile. Mirrors `v1Variable`. */
+/** The definition of a cluster profile variable. Mirrors `v1Variable`. */
 export interface ProfileVariable {
-  /** The value if none is given. */
+  /** The default value of the variable. */
   default_value: string;
-  /** What it is, for people. */
+  /** A description of the variable. */
   description: string;
-  /** The name for people. */
+  /** The display name of the variable. */
   display_name: string;
-  /** The format. */
+  /** The expected format of the value. */
   format: VariableFormat | null;
-  /** Whether people do not see it. */
+  /** Whether the variable is hidden in the Palette console. */
   hidden: boolean;
-  /** Whether it cannot be changed once a cluster has it. */
+  /** Whether the value cannot be changed after it is set on a cluster. */
   immutable: boolean;
-  /** How people enter it. */
+  /** The input control that the Palette console shows for the variable. */
   input_type: VariableInput | null;
-  /** Whether it is secret; the server then shows a mask. */
+  /** Whether the value is sensitive. Palette masks sensitive values in responses. */
   is_sensitive: boolean;
-  /** The name. */
+  /** The name of the variable. */
   name: string;
-  /** What to choose from. */
+  /** The choices available for the variable. */
   options: VariableChoice[];
-  /** What the value must match. */
+  /** A regular expression that the value must match. */
   regex: string;
   /** Whether a value is required. */
   required: boolean;
 }
 
-/** A value to choose. Mirrors `v1VariableOption`. */
+/** One choice in a variable's dropdown list. Mirrors `v1VariableOption`. */
 export interface VariableChoice {
-  /** Whether it is the default. */
+  /** Whether this is the default choice. */
   is_default: boolean;
-  /** What it is, for people. */
+  /** A description of the choice. */
   description: string;
-  /** The name for people. */
+  /** The display name of the choice. */
   label: string;
-  /** The value. */
+  /** The value of the choice. */
   value: string;
 }
 
-/** A value to choose. Mirrors `v1VariableOption`. */
+/** One choice in a variable's dropdown list. Mirrors `v1VariableOption`. */
 export interface VariableChoiceOptions {
-  /** Whether it is the default. */
+  /** Whether this is the default choice. */
   is_default?: boolean | undefined;
-  /** What it is, for people. */
+  /** A description of the choice. */
   description?: string | undefined;
-  /** The name for people. */
+  /** The display name of the choice. */
   label?: string | undefined;
-  /** The value. */
+  /** The value of the choice. */
   value: string;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A variable of a profile as it is to be. Mirrors `v1Variable`. */
+/** The desired definition of a cluster profile variable. Mirrors `v1Variable`. */
 export interface VariableOptions {
-  /** The value if none is given. */
+  /** The default value of the variable. */
   default_value?: string | undefined;
-  /** What it is, for people. */
+  /** A description of the variable. */
   description?: string | undefined;
-  /** The name for people. */
+  /** The display name of the variable. */
   display_name?: string | undefined;
-  /** The format. */
+  /** The expected format of the value. */
   format?: VariableFormat | undefined;
-  /** Whether people do not see it. */
+  /** Whether the variable is hidden in the Palette console. */
   hidden?: boolean | undefined;
-  /** Whether it cannot be changed once a cluster has it. */
+  /** Whether the value cannot be changed after it is set on a cluster. */
   immutable?: boolean | undefined;
-  /** How people enter it. */
+  /** The input control that the Palette console shows for the variable. */
   input_type?: VariableInput | undefined;
-  /** Whether it is secret; the server then shows a mask. */
+  /** Whether the value is sensitive. Palette masks sensitive values in responses. */
   is_sensitive?: boolean | undefined;
-  /** The name. */
+  /** The name of the variable. */
   name: string;
-  /** What to choose from. */
+  /** The choices available for the variable. */
   options?: Many<VariableChoiceOptions> | undefined;
-  /** What the value must match. */
+  /** A regular expression that the value must match. */
   regex?: string | undefined;
   /** Whether a value is required. */
   required?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** Variables of a profile. Mirrors `v1Variables`. */
+/** The variable definitions of a profile. Mirrors `v1Variables`. */
 export interface VariablesOptions {
-  /** The variables. */
+  /** The variables of the profile. */
   variables?: Many<VariableOptions> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -8,308 +8,306 @@ import type { GpuLimit, NamespaceResources } from './namespace.js';
 import type { Rbac } from './rbac.js';
 import type { WorkspaceBackupConfig, WorkspaceBackupPolicy, WorkspaceBackups } from './workspace_backup.js';
 
-/** How much of a resource is used. Mirrors `v1DashboardWorkspaceResourceAllocation`. */
+/** The allocated and used amounts of one resource. Mirrors `v1DashboardWorkspaceResourceAllocation`. */
 export interface AllocatedResource {
-  /** What may be used. */
+  /** The amount that is allocated. */
   allocated: number;
-  /** What is used. */
+  /** The amount that is in use. */
   used: number;
 }
 
-/** Clusters, namespaces and limits of a workspace. Mirrors `v1WorkspaceClusterNamespacesEntity`. */
+/** The desired clusters, namespaces and quotas of a workspace. Mirrors `v1WorkspaceClusterNamespacesEntity`. */
 export interface UpdateWorkspace {
-  /** The clusters; none removes all. */
+  /** The complete list of clusters. An empty list removes all clusters from the workspace. */
   clusters?: Many<WorkspaceClusterOptions> | undefined;
-  /** The namespaces; none removes all. */
+  /** The complete list of namespaces. An empty list removes all namespaces from the workspace. */
   namespaces?: Many<WorkspaceNamespaceOptions> | undefined;
-  /** The CPU cores that all namespaces together may use. By default there is no limit. */
+  /** Maximum number of CPU cores for all namespaces combined. Default: no limit. */
   cpu_cores?: number | undefined;
-  /** The memory that all namespaces together may use, in MiB. By default there is no limit. */
+  /** Maximum memory for all namespaces combined, in MiB. Default: no limit. */
   memory_mib?: number | undefined;
-  /** The GPUs that all namespaces together may use. By default there is no limit. */
+  /** Maximum number of GPUs for all namespaces combined. Default: no limit. */
   gpu_limit?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A workspace. Mirrors `v1Workspace`. */
+/**
+ * A workspace: namespaces across several clusters, with shared quotas, role bindings and backups. Mirrors
+ * `v1Workspace`.
+ */
 export interface Workspace {
-  /** Name and uid. */
+  /** The workspace's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the workspace. */
   spec: WorkspaceSpec;
-  /** How it is. */
+  /** The current status of the workspace. */
   status: WorkspaceStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** A cluster of a workspace or a cluster group. Mirrors `v1WorkspaceClusterRef` and `v1ClusterGroupClusterRef`. */
+/**
+ * A reference to a cluster in a workspace or cluster group. Mirrors `v1WorkspaceClusterRef` and
+ * `v1ClusterGroupClusterRef`.
+ */
 export interface WorkspaceCluster {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   uid: string;
   /** The cluster's name. */
   name: string;
 }
 
-/** What a namespace may use on one cluster. Mirrors `v1ClusterResourceAllocation`. */
+/** The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`. */
 export interface WorkspaceClusterLimits {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   uid: string | Pick<Cluster, 'metadata'>;
-  /** The most CPU cores. */
+  /** Maximum number of CPU cores. */
   cpu_cores?: number | undefined;
-  /** The most memory, in MiB. */
+  /** Maximum memory, in MiB. */
   memory_mib?: number | undefined;
-  /** The most GPUs. */
+  /** Maximum number of GPUs. */
   gpu_limit?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
 /** A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`. */
 export interface WorkspaceClusterOptions {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   uid: string | Pick<Cluster, 'metadata'>;
   /** The cluster's name. */
   name?: string | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a namespace may use on one cluster. Mirrors `v1ClusterResourceAllocation`. */
+/** The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`. */
 export interface WorkspaceClusterResources {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** What it may use. */
+  /** The CPU, memory and GPU limits. */
   resources: NamespaceResources | null;
 }
 
-/** Why something could not be set up on a cluster. Mirrors `v1WorkspaceError`. */
+/** An error from applying a workspace resource to a cluster. Mirrors `v1WorkspaceError`. */
 export interface WorkspaceError {
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
-  /** A sentence. */
+  /** A human-readable message with details. */
   message: string;
-  /** The name of what could not be set up. */
+  /** The name of the resource that failed. */
   name: string;
-  /** What it is. */
+  /** The type of the resource that failed. */
   resource_type: string;
 }
 
-/** Which images a namespace may not run. Mirrors `v1WorkspaceNamespaceImage`. */
+/** The container images that are not allowed in a namespace. Mirrors `v1WorkspaceNamespaceImage`. */
 export interface WorkspaceImages {
-  /** The images, e.g. `nginx:latest`. */
+  /** The denied images, such as `nginx:latest`. */
   denied: string[];
 }
 
 /** A namespace of a workspace. Mirrors `v1WorkspaceClusterNamespace`. */
 export interface WorkspaceNamespace {
-  /** The name, or a pattern. */
+  /** The namespace name, or a regular expression if `is_regex` is set. */
   name: string;
   /** Whether the name is a regular expression. */
   is_regex: boolean;
-  /** Which images it may not run. */
+  /** The container images that are not allowed in the namespace. */
   image: WorkspaceImages | null;
-  /** What it may use. */
+  /** The resource quotas of the namespace. */
   resources: WorkspaceNamespaceResources | null;
 }
 
 /** A namespace of a workspace. Mirrors `v1WorkspaceClusterNamespace`. */
 export interface WorkspaceNamespaceOptions {
-  /** The name, or a pattern. */
+  /** The namespace name, or a regular expression if `is_regex` is set. */
   name: string;
   /** Whether the name is a regular expression. */
   is_regex?: boolean | undefined;
-  /** The images that it may not run, e.g. `nginx:latest`. */
+  /** The container images that are not allowed in the namespace, such as `nginx:latest`. */
   denied_images?: Many<string> | undefined;
-  /** The most CPU cores on each cluster. */
+  /** Maximum number of CPU cores on each cluster. */
   cpu_cores?: number | undefined;
-  /** The most memory on each cluster, in MiB. */
+  /** Maximum memory on each cluster, in MiB. */
   memory_mib?: number | undefined;
-  /** The most GPUs on each cluster. */
+  /** Maximum number of GPUs on each cluster. */
   gpu_limit?: number | undefined;
-  /** Clusters that have limits of their own. */
+  /** The quotas for specific clusters, which override the defaults. */
   clusters?: Many<WorkspaceClusterLimits> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What a namespace of a workspace may use. Mirrors `v1WorkspaceNamespaceResourceAllocation`. */
+/** The resource quotas of a namespace in a workspace. Mirrors `v1WorkspaceNamespaceResourceAllocation`. */
 export interface WorkspaceNamespaceResources {
-  /** On clusters that have limits of their own. */
+  /** The quotas for specific clusters, which override the default. */
   clusters: WorkspaceClusterResources[];
-  /** On every other cluster. */
+  /** The default quota, for clusters that have no specific quota. */
   default: NamespaceResources | null;
 }
 
-/** What a namespace of a workspace uses. Mirrors `v1DashboardWorkspaceNamespaceAllocation`. */
+/** The resource usage of one namespace in a workspace. Mirrors `v1DashboardWorkspaceNamespaceAllocation`. */
 export interface WorkspaceNamespaceUsage {
-  /** The namespace. */
+  /** The name of the namespace. */
   name: string;
-  /** On all clusters together. */
+  /** The namespace's combined resource usage across all clusters. */
   total: WorkspaceUsage | null;
 }
 
-/** A new workspace. Mirrors `v1WorkspaceEntity`. */
+/** Settings for a new workspace. Mirrors `v1WorkspaceEntity`. */
 export interface WorkspaceOptions {
-  /** Annotations, among them `description`. */
+  /** The annotations of the workspace. The `description` annotation holds its description. */
   annotations?: Record<string, string> | undefined;
-  /** Labels; the console shows them as tags. */
+  /** The labels of the workspace. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name. */
+  /** The name of the workspace. */
   name: string;
-  /** The clusters. */
+  /** The clusters in the workspace. */
   clusters?: Many<WorkspaceClusterOptions> | undefined;
-  /** The namespaces. */
+  /** The namespaces in the workspace. */
   namespaces?: Many<WorkspaceNamespaceOptions> | undefined;
-  /** The role bindings. */
+  /** The Kubernetes role bindings. */
   rbacs?: Many<RbacOptions> | undefined;
-  /** When backups are made by themselves, and what they hold. */
+  /** The schedule and content of the workspace's backups. */
   backup_policy?: WorkspaceBackupPolicy | undefined;
-  /** The CPU cores that all namespaces together may use. By default there is no limit. */
+  /** Maximum number of CPU cores for all namespaces combined. Default: no limit. */
   cpu_cores?: number | undefined;
-  /** The memory that all namespaces together may use, in MiB. By default there is no limit. */
+  /** Maximum memory for all namespaces combined, in MiB. Default: no limit. */
   memory_mib?: number | undefined;
-  /** The GPUs that all namespaces together may use. By default there is no limit. */
+  /** Maximum number of GPUs for all namespaces combined. Default: no limit. */
   gpu_limit?: number | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** What is done in a workspace by itself. Mirrors `v1WorkspacePolicies`. */
+/** The policies of a workspace. Mirrors `v1WorkspacePolicies`. */
 export interface WorkspacePolicies {
-  /** Backups. */
+  /** The backup policy of the workspace. */
   backup: WorkspaceBackupConfig | null;
 }
 
-/** What all namespaces of a workspace together may use. Mirrors `v1WorkspaceQuota`. */
+/** The resource quota for all namespaces in a workspace combined. Mirrors `v1WorkspaceQuota`. */
 export interface WorkspaceQuota {
-  /** The resources; 0 means no limit. */
+  /** The CPU, memory and GPU limits. 0 means no limit. */
   resources: NamespaceResources | null;
 }
 
-/** What a workspace consists of. Mirrors `v1WorkspaceSpec`. */
+/** The specification of a workspace. Mirrors `v1WorkspaceSpec`. */
 export interface WorkspaceSpec {
-  /** The clusters. */
+  /** The clusters in the workspace. */
   clusters: WorkspaceCluster[];
-  /** The namespaces. */
+  /** The namespaces in the workspace. */
   namespaces: WorkspaceNamespace[];
-  /** The role bindings. */
+  /** The Kubernetes role bindings. */
   rbacs: Rbac[];
-  /** What is done by itself. */
+  /** The policies of the workspace, such as scheduled backups. */
   policies: WorkspacePolicies | null;
-  /** What all namespaces together may use. */
+  /** The resource quota for all namespaces in the workspace combined. */
   quota: WorkspaceQuota | null;
 }
 
-/** What could not be set up in a workspace. Mirrors `v1WorkspaceStatus`. */
+/** The errors from applying a workspace to its clusters. Mirrors `v1WorkspaceStatus`. */
 export interface WorkspaceStatus {
-  /** What is wrong. */
+  /** The errors that occurred. */
   errors: WorkspaceError[];
 }
 
-/** A workspace in a list. Mirrors `v1DashboardWorkspace`. */
+/** A summary of a workspace, as returned by list calls. Mirrors `v1DashboardWorkspace`. */
 export interface WorkspaceSummary {
-  /** Name and uid. */
+  /** The workspace's metadata, including its name and UID. */
   metadata: Metadata;
-  /** What it consists of. */
+  /** The specification of the workspace. */
   spec: WorkspaceSummarySpec;
-  /** How it is. */
+  /** The current status of the workspace. */
   status: WorkspaceSummaryStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** What a listed workspace may use. Mirrors `v1DashboardWorkspaceQuota`. */
+/** The resource quota in a workspace summary. Mirrors `v1DashboardWorkspaceQuota`. */
 export interface WorkspaceSummaryQuota {
-  /** The resources. */
+  /** The CPU, memory and GPU limits. */
   resources: WorkspaceSummaryResources | null;
 }
 
-/** What a listed workspace may use. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`. */
+/** The CPU, memory and GPU limits in a workspace summary. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`. */
 export interface WorkspaceSummaryResources {
-  /** CPU cores. */
+  /** Maximum number of CPU cores. */
   cpu: number;
-  /** GPUs. */
+  /** The GPU limit. */
   gpu: GpuLimit | null;
-  /** Memory, in MiB. */
+  /** Maximum memory, in MiB. */
   memory: number;
 }
 
-/** What a listed workspace consists of. Mirrors `v1DashboardWorkspaceSpec`. */
+/** The specification in a workspace summary. Mirrors `v1DashboardWorkspaceSpec`. */
 export interface WorkspaceSummarySpec {
-  /** The clusters. */
+  /** The clusters in the workspace. */
   clusters: Reference[];
   /** The names of the namespaces. */
   namespaces: string[];
-  /** What all namespaces together may use. */
+  /** The resource quota for all namespaces in the workspace combined. */
   quota: WorkspaceSummaryQuota | null;
 }
 
-/** What a workspace uses. Mirrors `v1DashboardWorkspaceStatus`. */
+/** The resource usage of a workspace. Mirrors `v1DashboardWorkspaceStatus`. */
 export interface WorkspaceSummaryStatus {
-  /** Each namespace. */
+  /** The resource usage of each namespace. */
   namespaces: WorkspaceNamespaceUsage[];
-  /** All of them together. */
+  /** The combined resource usage of all namespaces. */
   total: WorkspaceUsage | null;
 }
 
-/** What is used. Mirrors `v1DashboardWorkspaceAllocation`. */
+/** The CPU and memory usage of a workspace or namespace. Mirrors `v1DashboardWorkspaceAllocation`. */
 export interface WorkspaceUsage {
-  /** CPU. */
+  /** The CPU usage. */
   cpu: AllocatedResource | null;
-  /** Memory. */
+  /** The memory usage. */
   memory: AllocatedResource | null;
 }
 
-/** Workspaces of a project. */
+/** Manages the workspaces of a project. */
 export class Workspaces extends Calls {
-  /**
-   * The backups of a workspace, and when they are made by themselves; nothing if there never was one.
-   *
-   * @throws As any call.
-   */
+  /** Gets a workspace's backup schedule and backups. Returns `null` if the workspace has never had a backup. */
   async backups(uid: string | Pick<Workspace, 'metadata'>, call?: CallOptions): Promise<WorkspaceBackups | null> {
     return this._value('Workspaces.backups', { uid }, {}, call);
   }
 
-  /**
-   * Says when backups of a workspace are made by themselves, and what they hold.
-   *
-   * @throws As any call.
-   */
+  /** Sets the schedule and content of a workspace's backups. */
   async setBackupPolicy(uid: string | Pick<Workspace, 'metadata'>, policy: WorkspaceBackupPolicy & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Workspaces.set_backup_policy', { uid }, policy, call);
   }
 
   /**
-   * All of them.
+   * Lists all workspaces.
    *
-   * Mirrors `GET /v1/dashboard/workspaces`.
+   * Calls `GET /v1/dashboard/workspaces`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async list(call?: CallOptions): Promise<List<WorkspaceSummary>> {
     return this._list('Workspaces.list', {}, {}, call);
   }
 
   /**
-   * The one with exactly this name.
+   * Finds a workspace by exact name.
    *
-   * @throws `NOT_FOUND` if there is none that this key may see.
+   * @throws `NOT_FOUND` if your API key cannot see a workspace with this name.
    */
   async find(name: string, call?: CallOptions): Promise<Workspace> {
     return this._value('Workspaces.find', { name }, {}, call);
   }
 
   /**
-   * One workspace.
+   * Gets a workspace.
    *
-   * Mirrors `GET /v1/workspaces/{uid}`.
+   * Calls `GET /v1/workspaces/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
@@ -318,20 +316,20 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Creates a workspace and returns its uid.
+   * Creates a workspace and returns its UID.
    *
-   * Mirrors `POST /v1/workspaces`.
+   * Calls `POST /v1/workspaces`.
    *
-   * @throws Those of any call.
+   * @throws The errors that any API call can return.
    */
   async create(options: WorkspaceOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Workspaces.create', {}, options, call);
   }
 
   /**
-   * Replaces a workspace's clusters, namespaces and limits.
+   * Replaces a workspace's clusters, namespaces and quotas.
    *
-   * Mirrors `PUT /v1/workspaces/{uid}/clusterNamespaces`.
+   * Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
@@ -342,7 +340,7 @@ export class Workspaces extends Calls {
   /**
    * Replaces a workspace's name, labels and annotations.
    *
-   * Mirrors `PUT /v1/workspaces/{uid}/meta`.
+   * Calls `PUT /v1/workspaces/{uid}/meta`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
@@ -351,9 +349,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Deletes a workspace. Its namespaces stay on the clusters.
+   * Deletes a workspace. Its namespaces are kept on the clusters.
    *
-   * Mirrors `DELETE /v1/workspaces/{uid}`.
+   * Calls `DELETE /v1/workspaces/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
@@ -362,9 +360,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Adds role bindings to all clusters of a workspace and returns their uid.
+   * Adds role bindings to all clusters of a workspace and returns their UID.
    *
-   * Mirrors `POST /v1/workspaces/{uid}/clusterRbacs`.
+   * Calls `POST /v1/workspaces/{uid}/clusterRbacs`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
@@ -373,9 +371,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Replaces role bindings.
+   * Replaces a set of role bindings in a workspace.
    *
-   * Mirrors `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+   * Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
@@ -389,9 +387,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Deletes role bindings.
+   * Deletes a set of role bindings from a workspace.
    *
-   * Mirrors `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+   * Calls `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */

@@ -7,114 +7,117 @@ import type { Actor } from './feature.js';
 import type { Metadata } from './metadata.js';
 import type { BackupPolicy, ClusterResourceMode } from './policy.js';
 
-/** Which clusters of a workspace are backed up, and how. Mirrors `v1WorkspaceBackupConfig`. */
+/** The backup settings of a workspace and the clusters that they apply to. Mirrors `v1WorkspaceBackupConfig`. */
 export interface WorkspaceBackupConfig {
-  /** When, and what the backups hold. */
+  /** The schedule and content of the backups. */
   backup: BackupConfig | null;
-  /** The clusters' uids. */
+  /** The UIDs of the clusters to back up. */
   cluster_uids: string[];
-  /** Whether all clusters are meant. */
+  /** Whether to back up all clusters in the workspace. */
   include_all_clusters: boolean;
 }
 
-/** What a backup of a workspace holds. Mirrors `v1WorkspaceBackupStatusConfig`. */
+/** The content and retention of a workspace backup. Mirrors `v1WorkspaceBackupStatusConfig`. */
 export interface WorkspaceBackupContent {
   /** The backup's name. */
   name: string;
-  /** How long it is kept, in hours. */
+  /** The retention period of the backup, in hours. */
   keep_hours: number;
-  /** Whether disks are included. */
+  /** Whether the backup includes persistent volumes. */
   include_all_disks: boolean;
-  /** Which cluster-wide resources are included. */
+  /** Which cluster-scoped resources the backup includes. */
   include_cluster_resource_mode: ClusterResourceMode | null;
-  /** Whether cluster-wide resources are included; older versions say so. */
+  /**
+   * Whether the backup includes cluster-scoped resources. Older Palette versions use this instead of
+   * `include_cluster_resource_mode`.
+   */
   include_cluster_resources: boolean;
-  /** The namespaces. */
+  /** The namespaces that the backup includes. */
   namespaces: string[];
 }
 
-/** When and what to back up of a workspace. Mirrors `v1WorkspaceBackupConfigEntity`. */
+/** The schedule, content and clusters of a workspace's backups. Mirrors `v1WorkspaceBackupConfigEntity`. */
 export interface WorkspaceBackupPolicy {
-  /** When, and what the backups hold. */
+  /** The schedule and content of the backups. */
   backup: BackupPolicy;
-  /** The clusters' uids. */
+  /** The UIDs of the clusters to back up. */
   clusters?: Many<string | Pick<Cluster, 'metadata'>> | undefined;
-  /** Whether all clusters of the workspace are meant. By default they are if none is named. */
+  /** Whether to back up all clusters in the workspace. Default: true if `clusters` is empty. */
   all_clusters?: boolean | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** A request for backups of a workspace. Mirrors `v1WorkspaceBackupStatusMeta`. */
+/** A request to back up a workspace. Mirrors `v1WorkspaceBackupStatusMeta`. */
 export interface WorkspaceBackupRequest {
-  /** Who asked for it. */
+  /** The user or system component that made the request. */
   actor: Actor | null;
-  /** The uid. */
+  /** The UID of the workspace backup request. */
   uid: string;
-  /** What came of it. */
+  /** The result of the backup request. */
   result: WorkspaceBackupResult | null;
 }
 
-/** What came of a request for backups of a workspace. Mirrors `v1WorkspaceClusterBackupConfig`. */
+/** The result of a request to back up a workspace. Mirrors `v1WorkspaceClusterBackupConfig`. */
 export interface WorkspaceBackupResult {
   /** The backup's name. */
   name: string;
-  /** Where it is. */
+  /** The current status of the backup. */
   status: WorkspaceBackupState | null;
-  /** When it was made. */
+  /** When the backup was taken. */
   time: string | null;
   /** The backup of each cluster. */
   clusters: WorkspaceClusterBackup[];
-  /** What it holds. */
+  /** What the backup includes. */
   content: WorkspaceBackupContent | null;
-  /** When it was asked for. */
+  /** When the backup was requested. */
   request_time: string | null;
 }
 
-/** Where a backup of a workspace is. Mirrors `v1WorkspaceBackupState`. */
+/** The state of a workspace backup. Mirrors `v1WorkspaceBackupState`. */
 export interface WorkspaceBackupState {
-  /** Where its deletion is; a free word. */
+  /** The state of the backup's deletion, as a free-form string from Palette. */
   delete_state: string;
-  /** Where it is; a free word. */
+  /** The state of the backup, as a free-form string from Palette. */
   state: string;
 }
 
-/** The backups of a workspace. Mirrors `v1WorkspaceBackup`. */
+/** The backup schedule and backup history of a workspace. Mirrors `v1WorkspaceBackup`. */
 export interface WorkspaceBackups {
-  /** Name and uid. */
+  /** The backup configuration's metadata, including its name and UID. */
   metadata: Metadata;
-  /** When backups are made by themselves. */
+  /** The backup schedule. */
   spec: WorkspaceBackupsSpec;
-  /** The backups that there are. */
+  /** The existing backups. */
   status: WorkspaceBackupsStatus;
-  /** The same as `metadata.name`. It is not enumerable. */
+  /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
-  /** The same as `metadata.uid`. It is not enumerable. */
+  /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
 }
 
-/** When backups of a workspace are made by themselves. Mirrors `v1WorkspaceBackupSpec`. */
+/** The backup schedule of a workspace. Mirrors `v1WorkspaceBackupSpec`. */
 export interface WorkspaceBackupsSpec {
-  /** When, and what they hold. */
+  /** The schedule, content and clusters of the backups. */
   config: WorkspaceBackupConfig | null;
-  /** The workspace's uid. */
+  /** The UID of the workspace. */
   workspace_uid: string;
 }
 
-/** The backups of a workspace that there are. Mirrors `v1WorkspaceBackupStatus`. */
+/** The backup history of a workspace. Mirrors `v1WorkspaceBackupStatus`. */
 export interface WorkspaceBackupsStatus {
-  /** Each request for backups. */
+  /** The backup requests and their results. */
   requests: WorkspaceBackupRequest[];
 }
 
 /** The backup of one cluster of a workspace. Mirrors `v1WorkspaceClusterBackupResponse`. */
 export interface WorkspaceClusterBackup {
-  /** The backup. */
+  /** The cluster's backup. */
   backup: Backup | null;
-  /** The backup's uid. */
+  /** The UID of the backup. */
   backup_uid: string;
   /** The cluster's name. */
   cluster_name: string;
-  /** The cluster's uid. */
+  /** The UID of the cluster. */
   cluster_uid: string;
 }

@@ -4,42 +4,42 @@ import type { Many } from '../calls.js';
 import type { Reference } from './metadata.js';
 import type { Workspace } from './workspace.js';
 
-/** The workspaces of a project with somebody's roles. Mirrors `v1ProjectsWorkspaces`. */
+/** The workspace roles of a user or team in one project. Mirrors `v1ProjectsWorkspaces`. */
 export interface ProjectWorkspaceRoles {
   /** The project's name. */
   name: string;
-  /** The project's uid. */
+  /** The UID of the project. */
   uid: string;
-  /** The workspaces. */
+  /** The workspaces in the project, with the roles in each. */
   workspaces: WorkspaceRoles[];
 }
 
-/** The roles that somebody is to have in a workspace. Mirrors `v1WorkspaceRolesPatch`. */
+/** The desired roles of a user or team in one workspace. Mirrors `v1WorkspaceRolesPatch`. */
 export interface RolesInWorkspace {
-  /** The workspace's uid. */
+  /** The UID of the workspace. */
   uid: string | Pick<Workspace, 'metadata'>;
-  /** The roles' uids. */
+  /** The UIDs of the roles. */
   roles?: Many<string> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
 
-/** The roles that somebody has in a workspace. Mirrors `v1WorkspacesRoles`. */
+/** The roles of a user or team in one workspace. Mirrors `v1WorkspacesRoles`. */
 export interface WorkspaceRoles {
-  /** The roles that come from teams. */
+  /** The roles that are inherited from teams. */
   inherited_roles: Reference[];
   /** The workspace's name. */
   name: string;
-  /** The roles. */
+  /** The assigned roles. */
   roles: Reference[];
-  /** The workspace's uid. */
+  /** The UID of the workspace. */
   uid: string;
 }
 
-/** The roles that somebody is to have in workspaces. Mirrors `v1WorkspacesRolesPatch`. */
+/** The desired workspace roles of a user or team. Mirrors `v1WorkspacesRolesPatch`. */
 export interface WorkspaceRolesOptions {
-  /** The workspaces; none takes all roles away. */
+  /** The complete list of workspaces and roles. An empty list removes all workspace roles. */
   workspaces?: Many<RolesInWorkspace> | undefined;
-  /** What has no name in this version: values by their place in the request. */
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

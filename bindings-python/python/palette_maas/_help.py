@@ -15,7 +15,7 @@ class Documentation:
     __slots__ = ("_text",)
 
     def __init__(self, text: str | None) -> None:
-        self._text = text or ""
+        self._text = inspect.cleandoc(text or "")
 
     def __get__(self, _instance: object, cls: Any) -> str:
         docs, lines = field_docs(cls), []

@@ -1,5 +1,5 @@
 # Written by `make generate` from the definitions of the calls.
-"""One exception class per kind of error, all under `Error`."""
+"""One exception class for each kind of error. All are subclasses of `Error`."""
 
 import builtins
 
@@ -38,55 +38,55 @@ __all__ = [
 
 
 class InvalidInputError(Error, builtins.ValueError):
-    """A value was refused before anything was sent: a malformed key, URL, option or document."""
+    """An argument, option or document is invalid, such as a malformed API key or URL. No request was sent."""
 
     code = "INVALID_INPUT"
 
 
 class BadRequestError(Error):
-    """The server refused a value (HTTP 400, 405, 413, 414, 415, 422); `fields` names it where the server does."""
+    """The server rejected a value (HTTP 400, 405, 413, 414, 415 or 422). `fields` names the invalid fields if the server reports them."""
 
     code = "BAD_REQUEST"
 
 
 class UnauthorizedError(Error):
-    """The server does not accept the credentials (HTTP 401)."""
+    """The server rejected the credentials (HTTP 401)."""
 
     code = "UNAUTHORIZED"
 
 
 class ForbiddenError(Error):
-    """The credentials are valid but may not do this (HTTP 403), or the object is locked."""
+    """The credentials lack permission for this action (HTTP 403), or the object is locked."""
 
     code = "FORBIDDEN"
 
 
 class ScopeError(Error):
-    """The object belongs to another scope: a project was needed and not set, or the set one does not fit."""
+    """The object belongs to a different Palette scope (project or tenant) than the client."""
 
     code = "SCOPE"
 
 
 class NotFoundError(Error):
-    """No such object, or not visible with these credentials (HTTP 404)."""
+    """The object does not exist, or is not visible with these credentials (HTTP 404)."""
 
     code = "NOT_FOUND"
 
 
 class AlreadyExistsError(Error):
-    """An object with this name or key exists already."""
+    """An object with this name or key already exists."""
 
     code = "ALREADY_EXISTS"
 
 
 class GoneError(Error):
-    """This part of the API is no longer served (HTTP 410)."""
+    """The server no longer provides this endpoint (HTTP 410)."""
 
     code = "GONE"
 
 
 class StateConflictError(Error):
-    """The object is in a state that forbids this (HTTP 409)."""
+    """The object's current state does not allow this action (HTTP 409)."""
 
     code = "STATE_CONFLICT"
 
@@ -98,102 +98,102 @@ class NoMatchingMachineError(Error):
 
 
 class RateLimitedError(Error):
-    """The server refused because of too many requests (HTTP 429), also after the retries."""
+    """The server is still rate-limiting requests after all retries (HTTP 429)."""
 
     code = "RATE_LIMITED"
 
 
 class UnavailableError(Error):
-    """The server cannot answer now (HTTP 502, 503, or a database conflict that outlived its retries)."""
+    """The server is temporarily unavailable (HTTP 502 or 503), or a database conflict persisted after all retries."""
 
     code = "UNAVAILABLE"
 
 
 class ServerError(Error):
-    """The server failed (HTTP 500 and other 5xx)."""
+    """The server reported an internal error (HTTP 500 or another 5xx status)."""
 
     code = "SERVER_ERROR"
 
 
 class OutcomeUnknownError(Error):
-    """The call died on the way and may or may not have been carried out; read the state back before you repeat it."""
+    """The request was interrupted and may or may not have taken effect. Check the current state before you retry."""
 
     code = "OUTCOME_UNKNOWN"
 
 
 class ConnectError(Error, builtins.ConnectionError):
-    """No connection: refused, unreachable, or the name does not resolve. Nothing was sent."""
+    """The client could not resolve the server's hostname or connect to the server. No request was sent."""
 
     code = "CONNECT"
 
 
 class TlsError(Error):
-    """The TLS handshake failed, usually an untrusted certificate. Nothing was sent."""
+    """The TLS handshake failed, usually because the certificate is not trusted. No request was sent."""
 
     code = "TLS"
 
 
 class TransportError(Error):
-    """The connection broke while the answer was awaited or read."""
+    """The connection failed while the client was waiting for or reading the response."""
 
     code = "TRANSPORT"
 
 
 class RedirectedError(Error):
-    """The server answered with a redirect, which is never followed; the message says which URL to configure."""
+    """The server responded with a redirect, which the client never follows. The message names the URL to configure."""
 
     code = "REDIRECTED"
 
 
 class ClockSkewError(Error):
-    """The server refuses the time of the request, also after correcting it by the server's clock."""
+    """The server rejected the request's timestamp, even after the client adjusted it to the server's clock."""
 
     code = "CLOCK_SKEW"
 
 
 class ServerTooOldError(Error):
-    """The server's version lacks what was asked for."""
+    """The server's version does not support this call or argument."""
 
     code = "SERVER_TOO_OLD"
 
 
 class DecodeError(Error):
-    """The answer is not what the API describes; the message has the JSON path."""
+    """The response does not have the expected format. The message gives the JSON path of the problem."""
 
     code = "DECODE"
 
 
 class TooLargeError(Error):
-    """The answer is larger or deeper than the configured limit."""
+    """The response exceeds a limit on its size, its number of elements or its number of pages."""
 
     code = "TOO_LARGE"
 
 
 class TimeoutError(Error, builtins.TimeoutError):
-    """The time allowed has passed; a waiter names the last state it saw."""
+    """The request or wait timed out. For a wait, the message gives the last observed state."""
 
     code = "TIMEOUT"
 
 
 class FailedStateError(Error):
-    """What was waited for has reached a state from which it cannot succeed; the message has the server's reason."""
+    """The object that you are waiting for entered a failed state. The message gives the server's reason."""
 
     code = "FAILED_STATE"
 
 
 class CancelledError(Error):
-    """The caller cancelled."""
+    """The caller cancelled the call."""
 
     code = "CANCELLED"
 
 
 class RefusedError(Error):
-    """The lifecycle rules refuse this; `code()` is the refusal's own code (`E_…`)."""
+    """A lifecycle rule does not allow this request. The error's code gives the specific reason, such as `E_CAPACITY`."""
 
     code = "REFUSED"
 
 
 class InternalError(Error):
-    """A fault of this library; please report it."""
+    """A bug in this library. Please report it."""
 
     code = "INTERNAL"

@@ -1,5 +1,5 @@
 # Made by `make generate` from the types of lifecycle-core and lifecycle-driver.
-"""The values of the engine and of the driver."""
+"""Types for the inputs and results of the engine and the driver."""
 
 from __future__ import annotations
 
@@ -11,242 +11,272 @@ from ._typing import NotRequired, TypedDict
 
 
 class ActionAllocate(Data, of='Action'):
-    """Allocate this machine in MAAS and write owner, node, zone and creation time on it."""
+    """Allocate a machine in MAAS, and record its owner, node name, zone and creation time on it."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     node: str
-    """Node that it becomes."""
+    """Name of the node that will run on the machine."""
     system_id: str
-    """Machine."""
+    """MAAS system ID of the machine to allocate."""
     verb: Literal['allocate']
     zone: str
-    """Its zone."""
+    """MAAS availability zone of the machine."""
 
 
 class ActionApplyInPlace(Data, of='Action'):
-    """Apply labels and taints."""
+    """Update the labels and taints of a running node without replacing it."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     inplace_revision: str
-    """What they hash to."""
+    """Hash of the new labels and taints."""
     node: str
-    """Node."""
+    """Name of the node to update."""
     verb: Literal['apply_in_place']
 
 
 class ActionAttachEndpoint(Data, of='Action'):
-    """Put the node behind the control-plane endpoint."""
+    """Add a node to the control-plane endpoint, so that it receives API traffic."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     node: str
-    """Node."""
+    """Name of the node to add."""
     verb: Literal['attach_endpoint']
 
 
 class ActionCancelDrain(Data, of='Action'):
-    """Stop draining it and uncordon it."""
+    """Stop draining a node and uncordon it."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     node: str
-    """Node."""
+    """Name of the node to uncordon."""
     verb: Literal['cancel_drain']
 
 
 class ActionDeleteNodeObject(Data, of='Action'):
-    """Delete the Kubernetes node object. Irreversible."""
+    """Delete a Kubernetes Node object. Irreversible."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     node: str
-    """Node."""
+    """Name of the node to delete."""
     verb: Literal['delete_node_object']
 
 
 class ActionDeploy(Data, of='Action'):
-    """Deploy it. Irreversible."""
+    """Deploy an allocated machine as a node. Irreversible."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     mode: DeployMode
-    """Its part in the cluster."""
+    """Whether the node initializes the control plane, joins the control plane or joins as a worker."""
     node: str
-    """Node."""
+    """Name of the node to deploy."""
     revision: str
-    """What it is made from."""
+    """Revision (configuration hash) to deploy."""
     system_id: str
-    """Machine."""
+    """MAAS system ID of the machine to deploy."""
     verb: Literal['deploy']
 
 
 class ActionDetachEndpoint(Data, of='Action'):
-    """Take the node out of the control-plane endpoint."""
+    """Remove a node from the control-plane endpoint."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     node: str
-    """Node."""
+    """Name of the node to remove."""
     verb: Literal['detach_endpoint']
 
 
 class ActionDrain(Data, of='Action'):
-    """Cordon the node and evict its pods."""
+    """Cordon a node and evict its pods."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     deadline_ms: int
-    """Until when."""
+    """Deadline for the drain, in milliseconds since the Unix epoch."""
     node: str
-    """Node."""
+    """Name of the node to drain."""
     verb: Literal['drain']
 
 
 class ActionFinishDeleted(Data, of='Action'):
-    """Write the cluster off as deleted. Irreversible."""
+    """Mark a cluster or gateway as deleted. Irreversible."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     cluster: str
-    """Cluster or gateway."""
+    """Name of the deleted cluster or gateway."""
     forced: bool
-    """By a force delete."""
+    """Whether this is the result of a force delete."""
     orphans: list[str]
-    """Machines left behind."""
+    """MAAS system IDs of the machines that were not released."""
     verb: Literal['finish_deleted']
 
 
 class ActionMoveEtcdLeader(Data, of='Action'):
-    """Move etcd's leadership."""
+    """Transfer etcd leadership to another node."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     from_: str
-    """From this node."""
+    """Name of the node that is the current etcd leader."""
     to: str
-    """To this node."""
+    """Name of the node that becomes the etcd leader."""
     verb: Literal['move_etcd_leader']
 
 
 class ActionNotify(Data, of='Action'):
-    """Tell people."""
+    """Send a notification to operators."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     args: dict[str, Any]
-    """About what."""
+    """Details of the notification, such as the machine's system ID."""
     code: str
-    """What."""
+    """Type of the notification, such as `SuggestMarkBroken` or `PendingStuck`."""
     verb: Literal['notify']
 
 
 class ActionPowerCycle(Data, of='Action'):
-    """Power-cycle the node's machine. Irreversible."""
+    """Power-cycle a node's machine. Irreversible."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     node: str
-    """Node."""
+    """Name of the node whose machine to power-cycle."""
     verb: Literal['power_cycle']
 
 
 class ActionPowerOn(Data, of='Action'):
-    """Power the node's machine on."""
+    """Power on a node's machine."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     node: str
-    """Node."""
+    """Name of the node whose machine to power on."""
     verb: Literal['power_on']
 
 
 class ActionRecord(Data, of='Action'):
-    """Write a fact down where it survives."""
+    """Store a timestamp durably, so that later observations include it."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     cluster: str
-    """Cluster."""
+    """Name of the cluster or gateway that the timestamp belongs to."""
     field: RecordField
-    """Fact."""
+    """Which timestamp to store."""
     node: str | None = None
-    """Node, for `joined_ms`."""
+    """Name of the node that the timestamp belongs to. Only set for `joined_ms`."""
     value: int
-    """Moment."""
+    """The timestamp, in milliseconds since the Unix epoch."""
     verb: Literal['record']
 
 
 class ActionRelease(Data, of='Action'):
-    """Release a machine in MAAS, never with `force`. Irreversible."""
+    """Release a machine in MAAS, without the `force` option. Irreversible."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     erase: Erase
-    """How its disks are erased."""
+    """How to erase the machine's disks."""
     system_id: str
-    """Machine."""
+    """MAAS system ID of the machine to release."""
     verb: Literal['release']
 
 
@@ -254,37 +284,41 @@ class ActionRemoveEtcdMember(Data, of='Action'):
     """Remove a member from etcd. Irreversible."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     kind: MemberKind
-    """What it is."""
+    """Whether the member is a voter or a learner."""
     member_id: str
-    """Member."""
+    """ID of the etcd member to remove."""
     verb: Literal['remove_etcd_member']
 
 
 class ActionUnknown(Data, of='Action'):
-    """A verb of another version, among the pending actions: waited for."""
+    """A pending action whose verb this release does not recognize. The engine waits for it to finish."""
 
     attempt: int
-    """How many times it was tried, for people."""
+    """Attempt number, starting at 1. For display only."""
     guard: Guard | None = None
-    """When it may be done; absent: always."""
+    """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
-    """`"{cluster}/{pool}/{node}/{verb}"`."""
+    """Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
+    without a node, the node part is the MAAS system ID.
+    """
     verb: Literal['unknown']
 
 
 class Admission(Data):
-    """An accepted request."""
+    """The result of an accepted request: the new desired state and any warnings."""
 
     desired: Desired
-    """What is wanted now."""
+    """The desired state with the request applied. Store it as `World.desired`."""
     warnings: list[Finding]
-    """What should be known."""
+    """Warnings that did not prevent the request from being accepted."""
 
 
 class Agreement(Data):
@@ -304,6 +338,8 @@ class Agreement(Data):
     """Where they are."""
     purpose: Purpose
     """What is done."""
+    staying: list[str] = default([])
+    """System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready."""
     taken: dict[str, int]
     """How many machines may be taken for which pool, whichever these are."""
     uid: str | None = None
@@ -315,18 +351,18 @@ class Agreement(Data):
 
 
 class Alternative(Data):
-    """The same request done otherwise."""
+    """Summary of a preview of the same request with a different strategy or one more spare machine."""
 
     change: Change
-    """What is changed."""
+    """How this alternative differs from the requested plan."""
     duration_p50_s: int
-    """How long, at the medians."""
+    """Estimated duration in seconds, if every step takes its median time."""
     feasible: bool
-    """Whether it comes to its end."""
+    """Whether this alternative reaches the desired state."""
     min_available: dict[str, int]
-    """Fewest nodes available at any time, by `"cluster/pool"`."""
+    """Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`."""
     peak_machines: dict[str, int]
-    """Most machines held at once, by `"cluster/pool"`."""
+    """Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`."""
 
 
 class AppliedCluster(Data):
@@ -362,31 +398,33 @@ class AppliedPools(Data):
 
 
 class BackupPolicy(Data):
-    """Backups of the cluster's objects and volumes."""
+    """Settings for scheduled backups of the cluster's Kubernetes objects and volumes."""
 
     include_all_disks: bool = False
-    """Back up persistent volumes too."""
+    """Also back up persistent volumes. Default: `false`."""
     include_cluster_resources: IncludeClusterResources = 'auto'
-    """Whether objects outside of namespaces are included."""
+    """Whether to back up cluster-scoped resources: `always`, `never`, or `auto` for only those related to the
+    backed-up objects. Default: `auto`.
+    """
     location: str
     """Name of the backup location in Palette."""
     namespaces: list[str] = default([])
-    """Namespaces to back up; empty: all."""
+    """Namespaces to back up. Default: all namespaces."""
     prefix: str | None = None
-    """What the names of backups begin with."""
+    """Prefix for backup names."""
     schedule: Schedule
-    """When a backup is made."""
+    """Cron schedule for the backups."""
     ttl_hours: int
-    """How long a backup is kept, in hours."""
+    """Retention period of each backup, in hours. Minimum: 1."""
 
 
 class CapacityReport(Data):
-    """Whether a cluster finds its machines, pool by pool."""
+    """Result of `check_capacity`: whether there are enough free machines for each pool of a cluster."""
 
     enough: bool
-    """Every pool gets all it needs."""
+    """Whether every pool can get all the machines that it needs."""
     pools: list[PoolCapacity]
-    """The control plane first, then the workers as they are listed."""
+    """Result for each pool: the control plane first, then the worker pools in order."""
 
 
 class Check(Data):
@@ -412,12 +450,14 @@ class Choice(Data):
 
 
 class CloudAccount(Data):
-    """The cloud account through which Palette reaches MAAS. MAAS's address and key are never written here."""
+    """Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
+    document.
+    """
 
     gateway: str
-    """Name of the private cloud gateway behind which MAAS is reached."""
+    """Name of the Private Cloud Gateway through which Palette reaches MAAS."""
     name: str
-    """Name of the account; it is created if there is none."""
+    """Name of the cloud account. The account is created if it does not exist."""
 
 
 class ClusterChangeNewPool(Data, of='ClusterChange'):
@@ -477,97 +517,111 @@ class ClusterChangeSettings(Data, of='ClusterChange'):
 
 
 class ClusterDocument(Data):
-    """A cluster as a user describes it.
+    """Desired configuration of a Kubernetes cluster on MAAS machines: the contents of `cluster.yaml`.
 
-    Only data: what MAAS and Palette have to know about the cluster. `examples/cluster.yaml` explains every field.
+    The document defines a control plane, worker pools and network ranges. Its `managed_by` field selects Palette or
+    Cluster API to create and update the cluster. It contains no credentials. See `examples/cluster.yaml` for a
+    commented example.
     """
 
     addons: list[str] = default([])
-    """Kubernetes manifests that the new cluster gets, its network plugin above all: files beside the document, or the text itself if it has
-    several lines. For Cluster API; with Palette the cluster profile has them.
+    """Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is a path relative to the
+    document, or inline multi-line YAML. Cluster API only: with Palette, add packs to the cluster profile instead.
+    Default: none.
     """
     cloud_account: CloudAccount | None = None
-    """The cloud account that Palette uses to reach MAAS. Needed when Palette carries the cluster out."""
+    """Palette cloud account that gives access to MAAS. Required when `managed_by` is `palette`."""
     cluster_profile: ClusterProfile | None = None
-    """The cluster profile and what is changed in its packs. Needed when Palette carries the cluster out."""
+    """Palette cluster profile to deploy, with optional pack overrides. Required when `managed_by` is `palette`."""
     control_plane: ControlPlaneDocument
-    """The control-plane pool."""
+    """Size, machine constraints and update settings of the control plane."""
     description: str | None = None
-    """What the cluster is for."""
+    """Free-text description of the cluster."""
     domain: str
-    """DNS domain of the machines in MAAS. It cannot change later."""
+    """MAAS DNS domain of the cluster's machines. Cannot be changed after the cluster is created."""
     features: Features = default({})
-    """Management features."""
+    """Palette management features: OS patching, scans and backups. All are disabled by default."""
     image: str | None = None
-    """Image as MAAS names it (`ubuntu/jammy`, `custom/golden`). When Palette carries the cluster out, the profile's OS pack decides. Cluster API
-    needs an image with Kubernetes.
+    """MAAS image to deploy, such as `ubuntu/jammy` or `custom/golden`. Cluster API requires an image that includes
+    Kubernetes. With Palette, the OS pack of the cluster profile selects the image.
     """
     kubernetes_version: Version | None = None
-    """Kubernetes version of the nodes, as in the profile: lets version rules be checked before anything is sent."""
+    """Kubernetes version of the nodes, such as `1.33.4`. Required with Cluster API. With Palette, set it to the
+    cluster profile's version so that upgrade rules are checked before any request is sent.
+    """
     managed_by: ManagedBy = 'palette'
-    """Who carries the cluster out: `palette` (default) or `cluster_api` with its provider for MAAS. `engine` is for plans only: nothing here carries that out."""
+    """Back end that creates and updates the cluster: `palette`, or `cluster_api` (Cluster API with the MAAS provider).
+    You can also preview a cluster with `engine`, but not apply it. Default: `palette`.
+    """
     max_lost: Pct | None = None
-    """`apply` does not begin if more machines in use would be lost: so many, or a share of those that there are, rounded down."""
+    """Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
+    fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
+    Default: no limit.
+    """
     name: str
-    """Name of the cluster: lower-case letters, digits and dashes, at most 63."""
+    """Name of the cluster: 1 to 63 lowercase letters, digits and dashes."""
     network: NetworkDocument = default({})
-    """Address ranges."""
+    """IP address ranges for machines, pods and services."""
     ntp_servers: list[str] = default([])
-    """NTP servers instead of the image's own."""
+    """NTP servers for the nodes. Default: the servers configured in the image."""
     schema_version: int = 1
-    """Version of this shape: 1, also if it is left out."""
+    """Version of the document format. Must be 1. Default: 1."""
     ssh_keys: list[str] = default([])
-    """Public SSH keys that may log in to the nodes."""
+    """Public SSH keys that are authorized to log in to the nodes. Default: none."""
     tags: list[str] = default([])
-    """Tags of the cluster in Palette: `key:value`, or a bare word."""
+    """Palette tags for the cluster, each either `key:value` or a single word. Default: none."""
     update_order: list[str] = default([])
-    """Names of worker pools in the order in which their outdated nodes are replaced: each after the one before it is done, pools that are not
-    named last. Absent: Palette chooses, and the engine goes by their names.
+    """Names of worker pools, in the order in which to update them. Each pool starts after the previous one finishes,
+    and unlisted pools go last. By default, Palette chooses the order and the engine sorts by name.
     """
     vm_hosts: bool = False
-    """Whether MAAS makes VM hosts of the cluster's servers, on which other clusters have virtual machines (`on_vm_hosts`). Its network plugin has to
-    leave the servers' own network alone: Cilium does, Calico does not.
+    """Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. The
+    CNI plugin must not alter the host network: Cilium works, but Calico does not. Default: `false`.
     """
     workers: list[WorkerPoolDocument] = default([])
-    """The worker pools."""
+    """Worker pools of the cluster. Default: none."""
 
 
 class ClusterMemory(Data):
-    """Of a cluster or gateway."""
+    """State that the engine remembers about a cluster or gateway."""
 
     doubted_since_ms: int | None = None
-    """Since when an observation lacks so much that it is not believed."""
+    """Time since which the cluster's observations have been too incomplete to trust."""
     ghosts: dict[str, int] = default({})
-    """Members that belong to no node, by member id: since when."""
+    """etcd members that have no node: the time at which each was first seen, keyed by member ID."""
     mass_failure: MassFailure | None = None
-    """A running mass-failure stop."""
+    """State of the circuit breaker, if many nodes have failed at once."""
     terminating_since_ms: int | None = None
-    """Since when it is Deleting or Aborting: starts the force-delete clock."""
+    """Time at which the cluster began Deleting or Aborting. The 15-minute wait for a force delete starts at this time."""
 
 
 class ClusterObs(TypedDict):
-    """The record of a cluster or gateway."""
+    """Stored record of a cluster or gateway: its reported state and lifecycle timestamps."""
 
     abort_started_ms: NotRequired[int | None]
-    """When its abort began."""
+    """Time at which the abort began, in milliseconds since the Unix epoch."""
     deletion_started_ms: NotRequired[int | None]
-    """When its deletion began."""
+    """Time at which the deletion began, in milliseconds since the Unix epoch."""
     initialized: NotRequired[bool]
-    """The init node's API server has answered once; never taken back."""
+    """Whether the API server of the first control-plane node has ever responded. Once true, it stays true."""
     message: NotRequired[str | None]
-    """Palette's message."""
+    """Status or error message that Palette reports."""
     orphans: NotRequired[list[str]]
-    """Machines left behind by a force delete, this cluster's or that of an earlier one of its name."""
+    """MAAS system IDs of the machines that a force delete left unreleased, including those of earlier clusters with
+    the same name.
+    """
     provisioned_ms: NotRequired[int | None]
-    """When all pools were first complete."""
+    """Time at which all pools were first complete, in milliseconds since the Unix epoch."""
     rebuilding: NotRequired[str | None]
-    """What its storage has to finish before another node may go, such as `ceph: 12 placement groups degraded`."""
+    """Description of a storage rebuild in progress, such as `ceph: 12 placement groups degraded`. While this is set,
+    the engine drains and releases no further healthy nodes.
+    """
     requested_ms: NotRequired[int | None]
-    """The request whose cluster this is the record of: a name may be used again."""
+    """Request time of the cluster that this record belongs to. It distinguishes clusters that reuse a name."""
     state: NotRequired[str | None]
-    """Palette's state; for an engine-managed cluster only `deleted`."""
+    """State that Palette reports. For an engine-managed cluster, the only value is `deleted`."""
     update_started_ms: NotRequired[int | None]
-    """When the running update began."""
+    """Time at which the current update began, in milliseconds since the Unix epoch."""
 
 
 class ClusterPreview(Data):
@@ -604,61 +658,73 @@ class ClusterPreview(Data):
 
 
 class ClusterProfile(Data):
-    """A cluster profile of Palette, by name or by uid."""
+    """Reference to a Palette cluster profile by name or UID, with optional overrides."""
 
     name: str | None = None
-    """Name of the profile; either this or `uid`."""
+    """Name of the cluster profile. Set either `name` or `uid`."""
     packs: list[PackOverride] = default([])
-    """Pack overrides: values that replace those of the profile."""
+    """Pack values that override those of the profile for this cluster. Default: none."""
     uid: str | None = None
-    """Uid of the profile; either this or `name`."""
+    """UID of the cluster profile. Set either `name` or `uid`."""
     variables: dict[str, str] = default({})
-    """Values of the profile's variables."""
+    """Values for the profile's variables, keyed by variable name. Default: none."""
     version: str | None = None
-    """Version of the profile, with `name`; absent: the latest."""
+    """Version of the cluster profile. Only valid with `name`. Default: the latest version."""
 
 
 class ClusterSpec(TypedDict):
-    """A cluster."""
+    """Desired state of one cluster, in the form that the engine works with.
+
+    A spec contains the cluster's pools and network, and records requests such as a pause or a deletion. Build one in
+    code, or convert a cluster document with its `plan` method.
+    """
 
     abort_requested_ms: NotRequired[int | None]
-    """When its abort was asked for."""
+    """Time at which an abort of the cluster's provisioning was requested, in milliseconds since the Unix epoch."""
     allow_large_control_plane: NotRequired[bool]
-    """Lets a Palette-managed control plane have 7 nodes."""
+    """Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5."""
     confirmed_off: NotRequired[list[str]]
-    """Nodes of which somebody has confirmed that they are off."""
+    """Names of the nodes that an operator has confirmed to be powered off."""
     control_plane: NotRequired[PoolSpec | None]
-    """Its control plane; absent: machines only."""
+    """The control-plane pool. Absent for machine pools, which have no control plane."""
     delete_requested_ms: NotRequired[int | None]
-    """When its deletion was asked for."""
+    """Time at which the cluster's deletion was requested, in milliseconds since the Unix epoch."""
     etcd: NotRequired[Etcd]
-    """How its etcd is run."""
+    """Where the cluster's etcd runs, and whether its members are observable. Default: `stacked`."""
     force_delete: NotRequired[ForceDelete | None]
-    """An accepted force delete."""
+    """The accepted force delete request, if there is one."""
     id: str
-    """Its name, unique among clusters and gateways."""
+    """Name of the cluster. Must be unique among clusters and gateways."""
     managed_by: NotRequired[ManagedBy]
-    """Who carries it out: the engine's host, or Palette or Cluster API (then the engine validates, admits, previews and watches)."""
+    """Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
+    status, but returns no actions. Default: `engine`.
+    """
     network: NotRequired[NetSpec]
-    """Where its addresses come from."""
+    """Subnet and IP address ranges of the cluster."""
     paused: NotRequired[bool]
-    """Nothing voluntary happens while true."""
+    """Whether the cluster is paused. The engine does not create, replace or remove nodes of a paused cluster."""
     pcg_id: NotRequired[str | None]
-    """The gateway through which it is created and deleted; absent: gateway rules do not apply."""
+    """Name of the gateway through which the cluster is created and deleted. If absent, the cluster never waits for a
+    gateway.
+    """
     priority: NotRequired[int]
-    """0 (first) to 9 when machines are short."""
+    """Priority when clusters compete for machines, from 0 (highest) to 9 (lowest). Default: 5."""
     repave: NotRequired[Repave]
-    """Whether a change that replaces nodes is approved."""
+    """Approval state of changes that replace nodes. Default: `approved`."""
     requested_ms: int
-    """When it was asked for: orders the queue."""
+    """Time at which the cluster was requested, in milliseconds since the Unix epoch. Earlier requests are provisioned
+    first.
+    """
     resumed_ms: NotRequired[int | None]
-    """When it was last resumed: ends a freeze or a mass-failure stop that began earlier."""
+    """Time of the last resume request, in milliseconds since the Unix epoch. It clears any earlier rolling update
+    suspension or open circuit breaker.
+    """
     reuses_name: NotRequired[bool]
-    """An earlier cluster bore its name: what is recorded of that one says nothing of this."""
+    """Whether a deleted cluster had the same name. If so, the engine ignores the observed record of that cluster."""
     update_order: NotRequired[list[str]]
-    """Worker pools whose outdated nodes are replaced in this order, and those of all others afterwards. Absent: by their names."""
+    """Names of worker pools, in the order in which to update them. Unlisted pools go last, sorted by name."""
     workers: NotRequired[list[PoolSpec]]
-    """Its worker pools."""
+    """The cluster's worker pools."""
 
 
 class Comparison(Data):
@@ -673,12 +739,12 @@ class Comparison(Data):
 
 
 class Condition(Data):
-    """What holds of a cluster beside its state."""
+    """A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines."""
 
     args: dict[str, Any]
-    """Its values."""
+    """Details of the condition, such as the affected node."""
     code: ConditionCode
-    """Which."""
+    """Type of the condition."""
 
 
 class ConditionSeen(Data):
@@ -695,40 +761,54 @@ class ConditionSeen(Data):
 
 
 class ControlPlaneDocument(Data):
-    """The control-plane pool."""
+    """The `control_plane` section of a cluster document: size, machine constraints and update settings."""
 
     allow_large_control_plane: bool = False
-    """Lets Palette run a control plane of 7 nodes."""
+    """Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. Default: `false`."""
     allow_workloads: bool = False
-    """Allow workers on the control plane: its nodes also run workloads."""
+    """Allow workloads to be scheduled on the control-plane nodes. Default: `false`."""
     drain_deadline_s: int = 900
-    """How long draining a node may take, in seconds."""
+    """Time allowed for draining a node, in seconds. Palette ignores it. Default: 900."""
     erase: Erase = 'none'
-    """How MAAS erases the disks of a released machine."""
+    """How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
+    Palette and Cluster API, the MAAS settings apply. Default: `none`.
+    """
     in_memory: bool = False
-    """Whether the nodes run from memory: nothing is written to their disks. Through Cluster API only; needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1."""
+    """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
+    16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    """
     labels: dict[str, str] = default({})
-    """Labels of the nodes."""
+    """Kubernetes labels to set on the pool's nodes. Default: none."""
     machines: MachineRequirements
-    """Which machines it takes."""
+    """Constraints for allocating the pool's MAAS machines."""
     max_unhealthy: Pct = '40%'
-    """No lost node is replaced while more than this many are lost; with 0 none ever is."""
+    """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
+    disables replacement. Only used with Cluster API. Default: `40%`.
+    """
     name: str = 'control-plane'
-    """Name of the pool; its nodes are called `{name}-1`, `{name}-2`, …"""
+    """Name of the control-plane pool. The engine names its nodes `{name}-1`, `{name}-2` and so on.
+    Default: `control-plane`.
+    """
     on_drain_deadline: OnDrainDeadline = 'wait'
-    """What happens then."""
+    """What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
+    PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+    """
     on_no_spare: OnNoSpare = 'wait'
-    """What Expand First does when no spare machine fits."""
+    """What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
+    and Cluster API always wait once the update has started. Default: `wait`.
+    """
     on_vm_hosts: bool = False
-    """Whether the nodes are virtual machines, which MAAS makes on its VM hosts: as large as `machines` says, with a disk of 60 GB if that says none.
-    Resource pool, zones and tags are those of the hosts.
+    """Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
+    with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
     """
     rolling_update: Strategy = 'expand_first'
-    """How outdated nodes are replaced: `expand_first` or, with at least 3 nodes, `contract_first`."""
+    """Strategy for replacing outdated nodes: `expand_first`, or `contract_first` (requires at least 3 nodes).
+    Default: `expand_first`.
+    """
     size: int
-    """Number of nodes: 1, 3, 5 or 7."""
+    """Number of control-plane nodes: 1, 3, 5 or 7."""
     taints: list[Taint] = default([])
-    """Taints of the nodes."""
+    """Kubernetes taints to set on the pool's nodes. Default: none."""
 
 
 class CreatedCluster(Data):
@@ -747,20 +827,26 @@ class CreatedCluster(Data):
 
 
 class Decision(Data):
-    """The engine's answer."""
+    """The result of `decide`: the actions to execute now, the current status, and the reasons for both.
+
+    Execute `actions` in order, and keep `memory` for the next call. Call `decide` again when the observed state
+    changes, or at `next_wakeup_ms` at the latest.
+    """
 
     actions: list[Action]
-    """What to do now, in this order."""
+    """Actions to execute now, in this order."""
     diagnostics: list[Diagnostic]
-    """Oddities of the input."""
+    """Inconsistencies that the engine found in its input."""
     explain: list[Explain]
-    """Why, and why not, for everything that is not as desired."""
+    """Explanations of what the engine did or is waiting for, for everything that is not in its desired state."""
     memory: Memory
-    """What to hand in next time."""
+    """Engine state to pass as `World.memory` in the next call."""
     next_wakeup_ms: int | None = None
-    """When to ask again at the latest; absent: when something is observed to change."""
+    """Latest time at which to call `decide` again, in milliseconds since the Unix epoch. If absent, call it when the
+    observed state changes.
+    """
     status: FleetStatus
-    """Where everything stands."""
+    """Current status of every cluster, gateway and pool."""
 
 
 class DeletedCluster(Data):
@@ -796,25 +882,27 @@ class DeletionPreview(Data):
 
 
 class Desired(TypedDict):
-    """What is wanted of a whole fleet. `admit` is the only thing that should write it."""
+    """Desired state of all clusters and gateways. Change it only through `admit`, which validates each
+    request.
+    """
 
     clusters: NotRequired[list[ClusterSpec]]
-    """Clusters."""
+    """Specs of all clusters."""
     maintenance: NotRequired[list[MachineSet]]
-    """Machines that somebody works on: their nodes are emptied and left alone until it is over."""
+    """Machines that are in maintenance. The engine drains their nodes, and skips them until the maintenance ends."""
     pcgs: NotRequired[list[PcgSpec]]
-    """Private cloud gateways."""
+    """Specs of all Private Cloud Gateways."""
     schema_version: NotRequired[int]
-    """The shape's version: 1."""
+    """Version of this format. Must be 1."""
 
 
 class Diagnostic(Data):
-    """An oddity of the input."""
+    """An inconsistency that the engine found in its input, such as a duplicate ID."""
 
     args: dict[str, Any]
-    """Its values."""
+    """Details of the inconsistency, such as the affected machine."""
     code: DiagnosticCode
-    """Which."""
+    """Type of the inconsistency."""
 
 
 class Difference(Data):
@@ -831,61 +919,63 @@ class Difference(Data):
 
 
 class Drain(TypedDict):
-    """A node's drain."""
+    """Observed state of a node's drain."""
 
     blocker: NotRequired[str | None]
-    """What blocks it: `pdb namespace/name`."""
+    """What is blocking the drain, such as `pdb namespace/name` for a PodDisruptionBudget."""
     by: NotRequired[DrainBy]
-    """Who drains it."""
+    """Whether the engine or an operator started the drain."""
     pods: NotRequired[list[str]]
-    """Which they are: `namespace/name`."""
+    """Pods that still have to be evicted, as `namespace/name`."""
     pods_left: NotRequired[int]
-    """Pods still to be evicted."""
+    """Number of pods that still have to be evicted."""
     started_ms: NotRequired[int | None]
-    """When it began."""
+    """Time at which the drain began, in milliseconds since the Unix epoch."""
     state: NotRequired[DrainState]
-    """How far it is."""
+    """Whether the drain is running, blocked or done."""
 
 
 class EraseRate(TypedDict):
-    """How long a full erase takes, from the disks' sizes."""
+    """Disk throughput that is used to estimate how long a full erase takes."""
 
     deadline_min_s: int
-    """The deadline is p90, and at least this."""
+    """Minimum deadline for an erase, in seconds. The deadline is the larger of this value and the 90th-percentile
+    duration.
+    """
     p50_mb_s: int
-    """MB/s in half of all cases."""
+    """Median throughput, in MB/s."""
     p90_mb_s: int
-    """MB/s reached in nine of ten cases."""
+    """Throughput that 90% of erases reach, in MB/s."""
 
 
 class EtcdMember(TypedDict):
-    """A member of etcd."""
+    """Observed state of one etcd member."""
 
     healthy: NotRequired[Tri]
-    """Whether it answers and is in step."""
+    """Whether the member is reachable and in sync with the leader."""
     leader: NotRequired[bool]
-    """Whether it leads."""
+    """Whether the member is the etcd leader."""
     learner: NotRequired[bool]
-    """Not a voter yet."""
+    """Whether the member is a learner, which does not vote yet."""
     member_id: str
-    """Its id."""
+    """etcd's ID for the member."""
     name: NotRequired[str]
-    """Its name; empty: not started."""
+    """Name of the member. Empty if the member has not started yet."""
     node: NotRequired[str | None]
-    """The node it runs on."""
+    """Name of the node that the member runs on. Default: the node with the same name as the member."""
     peer_ips: NotRequired[list[str]]
-    """Its peers' addresses."""
+    """IP addresses from the member's peer URLs."""
 
 
 class EtcdView(TypedDict):
-    """What etcd said of itself."""
+    """Observed membership and health of a cluster's etcd."""
 
     as_of_ms: int
-    """When."""
+    """Time at which etcd was queried, in milliseconds since the Unix epoch."""
     members: NotRequired[list[EtcdMember]]
-    """Its members."""
+    """The members that etcd reported."""
     reachable: NotRequired[bool]
-    """Whether it answered."""
+    """Whether etcd responded to the query."""
 
 
 class EventApplyManifest(Data, of='Event'):
@@ -1103,42 +1193,42 @@ class EventWarning(Data, of='Event'):
 
 
 class Exclusion(TypedDict):
-    """Why a machine is not to be taken, and for how long."""
+    """A temporary ban on allocating a machine, set by the caller."""
 
     until_ms: int
-    """When it ends."""
+    """Time at which the exclusion ends, in milliseconds since the Unix epoch."""
     why: str
-    """Why, as a sentence goes on: `an operator has removed it`."""
+    """Reason for the exclusion, as a clause for use in messages, such as `an operator has removed it`."""
 
 
 class Explain(Data):
-    """Why something was done, or not."""
+    """Explains why the engine acted on a cluster, pool or node, or why it did not."""
 
     facts: dict[str, Any]
-    """What the rule looked at."""
+    """The values on which the rule based its verdict."""
     message: str
-    """Rule and facts in a sentence."""
+    """Human-readable explanation."""
     rule: str
-    """Where `docs/engine.md` explains the rule: `CP-12`, `W-e`, `3.5.2b`."""
+    """ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs."""
     rule_name: str
-    """What the rule does: `replace-outdated-workers`."""
+    """Descriptive name of the rule, such as `replace-outdated-workers`."""
     subject: str
-    """`"c1"`, `"c1/cp"` or `"c1/cp/cp-1"`."""
+    """Path of the cluster, pool or node, such as `c1`, `c1/cp` or `c1/cp/cp-1`."""
     unblocks_when: list[Unblock]
-    """What would change the verdict."""
+    """Events or operator actions that would end the wait."""
     verdict: Verdict
-    """What became of it."""
+    """Whether the engine acted, is waiting, is blocked or declined to act."""
 
 
 class Features(Data):
-    """Management features of a cluster. Each is off when it is left out."""
+    """Palette management features of a cluster. Each feature is disabled unless you set it."""
 
     backup_policy: BackupPolicy | None = None
-    """Backups."""
+    """Scheduled cluster backups. Default: disabled."""
     machine_management: OsPatching | None = None
-    """Machine management: patching of the nodes' operating system."""
+    """OS patching of the nodes. Default: disabled."""
     scan_policy: ScanPolicy | None = None
-    """Compliance and security scans."""
+    """Scheduled compliance and security scans. Default: disabled."""
 
 
 class Figures(Data):
@@ -1155,83 +1245,93 @@ class Figures(Data):
 
 
 class Finding(Data):
-    """One thing to say about a document or a plan."""
+    """An error or warning about a document, request or plan."""
 
     args: dict[str, Any]
-    """The values in the message."""
+    """The values in the message, in machine-readable form."""
     code: Code
-    """Code."""
+    """Stable code that identifies the problem, such as `E_CAPACITY`."""
     hint: str
-    """What to do."""
+    """Suggested fix. May be empty."""
     message: str
-    """What is the matter."""
+    """Human-readable description of the problem."""
     path: str
-    """Where: a JSON pointer, empty for the whole."""
+    """Location of the problem: a JSON pointer into the input, or a cluster or pool path in a plan. Empty if it
+    concerns the whole input.
+    """
     severity: Severity
-    """Error or warning."""
+    """Whether the finding is an error or a warning."""
 
 
 class FleetStatus(Data):
-    """Where everything stands."""
+    """Status of all clusters and gateways."""
 
     clusters: dict[str, Status]
-    """Clusters."""
+    """Status of each cluster, keyed by name."""
     pcgs: dict[str, Status]
-    """Gateways."""
+    """Status of each Private Cloud Gateway, keyed by name."""
 
 
 class ForceDelete(TypedDict):
-    """An accepted force delete."""
+    """Record of an accepted force delete request."""
 
     actor_role: Role
-    """Who asked."""
+    """Role of the user who requested the force delete."""
     reason: NotRequired[str]
-    """Why."""
+    """Free-text reason for the force delete."""
     requested_ms: int
-    """When it was accepted."""
+    """Time at which the request was accepted, in milliseconds since the Unix epoch."""
 
 
 class GatewayDocument(Data):
-    """A private cloud gateway as a user describes it: the nodes through which Palette creates and deletes clusters behind a firewall."""
+    """Desired configuration of a Palette Private Cloud Gateway: the contents of `gateway.yaml`.
+
+    A gateway is a cluster of 1 or 3 nodes inside your network. Palette uses it to create and delete clusters on a MAAS
+    that is behind a firewall. The document says where to read each secret from, and never contains one.
+    """
 
     description: str | None = None
-    """What the gateway is for."""
+    """Free-text description of the gateway."""
     domain: str
-    """DNS domain of the machines in MAAS."""
+    """MAAS DNS domain of the gateway's machines."""
     image_registry: ImageRegistry | None = None
-    """A registry of one's own for the images of the installation; absent: Palette's."""
+    """Private registry that hosts the installation images. Default: Palette's registry."""
     kubernetes_version: Version | None = None
-    """Kubernetes version of the nodes."""
+    """Kubernetes version of the gateway nodes, such as `1.33.4`."""
     maas: MaasAccess | None = None
-    """How the gateway reaches MAAS."""
+    """MAAS URL and credentials for the gateway and its cloud account."""
     machine_management: OsPatching | None = None
-    """Patching of the nodes' operating system."""
+    """OS patching of the gateway nodes. Default: disabled."""
     machines: MachineRequirements
-    """Which machines it takes."""
+    """Constraints for the MAAS machines of the gateway. Palette requires at least 4 CPU cores, 8192 MiB of memory and
+    a 60 GiB (65 GB) disk.
+    """
     managed_by: ManagedBy = 'palette'
-    """Who carries the gateway out: `palette` (default). `engine` is for plans only: nothing here carries that out."""
+    """Back end that manages the gateway. You can preview a gateway with `engine`, but not apply it.
+    Default: `palette`.
+    """
     name: str
-    """Name of the gateway: lower-case letters, digits and dashes, at most 63. Clusters and gateways share one set of names."""
+    """Name of the gateway: 1 to 63 lowercase letters, digits and dashes. Must be unique among clusters and gateways."""
     network: NetworkDocument = default({})
-    """Address ranges."""
+    """IP address ranges for machines, pods and services."""
     node_affinity: bool = False
-    """Whether all of Palette's own pods are kept on control-plane nodes."""
+    """Schedule all of Palette's system pods on control-plane nodes. Default: `false`."""
     ntp_servers: list[str] = default([])
-    """NTP servers instead of the image's own."""
+    """NTP servers for the nodes. Default: the servers configured in the image."""
     on_no_spare: OnNoSpare = 'wait'
-    """What an upgrade does when no spare machine fits."""
+    """What an upgrade does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Default: `wait`."""
     palette: PaletteAccess | None = None
-    """How the installation reaches Palette."""
+    """Palette URL and credentials for the gateway installation."""
     proxy: Proxy | None = None
-    """Proxy of the gateway and of every cluster behind it."""
+    """HTTP proxy for the gateway and for every cluster that uses the gateway. Default: no proxy."""
     schema_version: int = 1
-    """Version of this shape: 1, also if it is left out."""
+    """Version of the document format. Must be 1. Default: 1."""
     size: int
-    """Number of nodes: 1 or 3. It can grow from 1 to 3, never shrink."""
+    """Number of gateway nodes: 1 or 3. You can scale up from 1 to 3, but not down."""
     ssh_keys: list[str] = default([])
-    """Public SSH keys that may log in to the nodes."""
+    """Public SSH keys that are authorized to log in to the nodes. Default: none."""
     ubuntu_pro_token: SecretSource | None = None
-    """Where the token of Ubuntu Pro is read from, for nodes that are attached to it."""
+    """Where to read the Ubuntu Pro token from. Set it to attach the nodes to Ubuntu Pro."""
 
 
 class GatewayQuestion(Data):
@@ -1268,48 +1368,51 @@ class GatewayStepDone(Data, of='GatewayStep'):
 
 
 class Guard(Data):
-    """When an action may be carried out: every field that is present must hold, judged by the host on what it sees at that moment. If one does
-    not, the action is dropped and reported as `GuardFailed`.
+    """Preconditions of an action, which the caller checks against the current state immediately before executing it.
+
+    Every field that is set must hold. Otherwise, the caller skips the action and reports `GuardFailed`.
     """
 
     field_absent: bool = False
-    """The recorded field is absent (or, for `update_started_ms`, older)."""
+    """The timestamp to record must not be stored yet. For `update_started_ms`, an older stored value is also allowed."""
     healthy_now: int | None = None
-    """At least this many voters are healthy."""
+    """Minimum number of healthy etcd voters."""
     healthy_voter: str | None = None
-    """This node's member is a healthy voter."""
+    """The node with this name must be a healthy etcd voter."""
     healthy_without: int | None = None
-    """At least this many voters other than the target are healthy."""
+    """Minimum number of healthy etcd voters, excluding the member to remove."""
     leads: str | None = None
-    """This node's member leads."""
+    """The node with this name must be the etcd leader."""
     locked: bool | None = None
-    """The machine is (not) locked."""
+    """The machine must be locked (`true`) or unlocked (`false`) in MAAS."""
     machine_left: bool = False
-    """Nothing of the node runs any more: its machine is off, somebody else's, or free, or a person has confirmed it."""
+    """The node's pods must no longer be able to run. Its machine must be powered off, free, owned by another node or
+    user, or confirmed off by an operator.
+    """
     member_unhealthy: bool = False
-    """The node's member is known to be unhealthy."""
+    """The node's etcd member must be known to be unhealthy."""
     members: list[str] | None = None
-    """The members are exactly these."""
+    """etcd must have exactly these member IDs."""
     no_learner: bool = False
-    """There is no learner."""
+    """etcd must have no learner."""
     no_machine_left: bool = False
-    """No machine of the cluster is left."""
+    """The cluster must have no machines left."""
     node_not_ready: bool = False
-    """The node is not ready."""
+    """The node must not be Ready."""
     owner: OwnerRule | None = None
-    """The machine's owner."""
+    """The machine must have this owner, or no owner."""
     power: Power | None = None
-    """The machine's power."""
+    """The machine must be in this power state."""
     status: MachineStatus | None = None
-    """The machine has this status."""
+    """The machine must have this MAAS status."""
     target_is_learner: bool = False
-    """The target is a learner."""
+    """The etcd member to remove must be a learner."""
     terminating_or_not_member: bool = False
-    """The cluster is Deleting or Aborting, or the machine's node is no member of its etcd."""
+    """Either the cluster must be Deleting or Aborting, or the machine's node must not be an etcd member."""
     uninitialised: bool = False
-    """The control plane is not initialized and none of its nodes has joined."""
+    """The control plane must not be initialized, and none of its nodes may have joined."""
     view_max_age_s: int | None = None
-    """The etcd view is at most this old, seconds."""
+    """Maximum age of the etcd observation, in seconds."""
 
 
 class Holder(Data):
@@ -1324,24 +1427,24 @@ class Holder(Data):
 
 
 class ImageRegistry(Data):
-    """A registry of one's own that has the images of Palette's installation."""
+    """A private container registry that hosts the images for the gateway installation."""
 
     base_path: str | None = None
-    """The path under which the images lie."""
+    """Base path of the images within the registry."""
     ca_certificate: str | None = None
-    """File with the certificate of the authority that signed the registry's."""
+    """Path to the certificate of the CA that signed the registry's TLS certificate."""
     insecure: bool = False
-    """Whether the registry's certificate is not checked."""
+    """Skip verification of the registry's TLS certificate. Default: `false`."""
     mirrors: str | None = None
-    """File that names the mirrors of other registries."""
+    """Path to a file that maps other registries to their mirrors."""
     name: str
-    """Its name."""
+    """Name of the registry."""
     password: SecretSource | None = None
-    """Where the user's password is read from."""
+    """Where to read the password of `user` from."""
     url: str
-    """Its address, such as `https://registry.example.com`."""
+    """URL of the registry, such as `https://registry.example.com`."""
     user: str | None = None
-    """The user."""
+    """Username for the registry. Requires `password`."""
 
 
 class InstalledGateway(Data):
@@ -1364,12 +1467,12 @@ class InstalledGateway(Data):
 
 
 class KubernetesWorkers(Data):
-    """A Kubernetes cluster whose workers machines are."""
+    """Connection to the Kubernetes cluster in which the machines of the pools are worker nodes."""
 
     context: str | None = None
-    """Its context; absent: the current one."""
+    """Name of the kubeconfig context to use. Default: the current context."""
     kubeconfig: str
-    """A kubeconfig beside the document, with a token or a certificate."""
+    """Path to a kubeconfig file, relative to the document. It must authenticate with a token or a client certificate."""
 
 
 class Leftover(Data):
@@ -1382,14 +1485,14 @@ class Leftover(Data):
 
 
 class Limits(TypedDict):
-    """Largest fleet accepted."""
+    """Maximum numbers of clusters, nodes and machines that the engine accepts."""
 
     clusters: NotRequired[int]
-    """Clusters."""
+    """Maximum number of clusters and gateways. Default: 20000."""
     machines: NotRequired[int]
-    """Machines."""
+    """Maximum number of observed machines. Default: 200000."""
     nodes: NotRequired[int]
-    """Nodes."""
+    """Maximum total number of nodes. Default: 200000."""
 
 
 class Look(Data):
@@ -1433,155 +1536,191 @@ class Lost(Data):
 
 
 class MaasAccess(Data):
-    """How the gateway reaches MAAS. The cloud account that is made for it has these values, too."""
+    """URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values."""
 
     api_key: SecretSource
-    """Where the API key (`consumer:key:secret`) is read from."""
+    """Where to read the MAAS API key (`consumer:key:secret`) from."""
     preferred_subnets: list[str] = default([])
-    """Subnets whose addresses the API server's DNS name prefers, in this order."""
+    """Subnets (CIDRs), in order of preference, from which the DNS record of a cluster's API server takes its IP
+    addresses. Default: none.
+    """
     share_with_projects: bool = False
-    """Whether every project may use the cloud account that is made for the gateway."""
+    """Share the gateway's cloud account with all Palette projects. Default: `false`."""
     url: str
-    """MAAS's own address as the gateway sees it, such as `http://10.11.12.13:5240/MAAS`."""
+    """MAAS URL as seen from the gateway nodes, such as `http://10.11.12.13:5240/MAAS`. Must end in `/MAAS`."""
 
 
 class Machine(TypedDict):
-    """A MAAS machine."""
+    """Observed state of a MAAS machine: its status, hardware, location and owner."""
 
     arch: NotRequired[str]
-    """Architecture, as MAAS writes it (`amd64/generic`)."""
+    """CPU architecture in MAAS notation, such as `amd64/generic`."""
     cpu: NotRequired[int]
-    """CPU cores."""
+    """Number of CPU cores."""
     disk_gb: NotRequired[list[int]]
-    """Disks, the boot disk first."""
+    """Size of each disk in GB, with the boot disk first."""
     excluded: NotRequired[Exclusion | None]
-    """Why nobody may take it for some time, though it is free or will be. The engine remembers it."""
+    """Temporarily prevents the engine from allocating the machine. The engine remembers the exclusion until it
+    expires.
+    """
     hostname: NotRequired[str]
-    """Host name."""
+    """Hostname of the machine in MAAS."""
     locked: NotRequired[bool]
-    """Locked in MAAS: never touched."""
+    """Whether the machine is locked in MAAS. The engine never changes a locked machine."""
     mem_mib: NotRequired[int]
-    """Memory."""
+    """Memory, in MiB."""
     owner: NotRequired[Owner | None]
-    """Whose it is, as our hosts wrote it into agent name and annotations; never MAAS's owner name."""
+    """The cluster, pool and node that use the machine, as recorded in its MAAS agent name and workload annotations.
+    This is not the MAAS user who owns it.
+    """
     power: NotRequired[Power]
-    """Power."""
+    """Power state that MAAS reports."""
     reservation: NotRequired[str | None]
-    """What it is reserved for: only pools with the same reservation take it."""
+    """Name of the reservation that the machine belongs to. Only pools with the same `reservation` can allocate it."""
     resource_pool: NotRequired[str]
-    """Resource pool."""
+    """Name of the machine's MAAS resource pool."""
     status: MachineStatus
-    """MAAS's status."""
+    """MAAS status, such as `ready` or `deployed`."""
     status_since_ms: NotRequired[int | None]
-    """Since when, if the host knows (MAAS does not say)."""
+    """Time at which the machine entered this status, in milliseconds since the Unix epoch. MAAS does not report it, so
+    it is only set if the caller tracks it.
+    """
     system_id: str
-    """MAAS's id."""
+    """MAAS system ID of the machine."""
     tags: NotRequired[list[str]]
-    """Tags."""
+    """Names of the machine's MAAS tags."""
     zone: NotRequired[str]
-    """Zone."""
+    """Name of the machine's MAAS availability zone."""
 
 
 class MachineConditions(Data):
-    """What a machine must be like; every condition can be left out."""
+    """Constraints that a MAAS machine must meet to be allocated to a machine pool. Every constraint is optional."""
 
     arch: str | None = None
-    """Architecture as MAAS writes it, such as `amd64/generic`; absent: any."""
+    """CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture."""
     availability_zones: list[str] = default([])
-    """MAAS zones; empty: any. Machines are spread over them."""
+    """MAAS availability zones to spread the machines across. Default: any zone."""
     min_cpu: int = 0
-    """Least number of CPU cores."""
+    """Minimum number of CPU cores. Default: no minimum."""
     min_disk_gb: int = 0
-    """Least size of the boot disk in GB (10⁹ bytes)."""
+    """Minimum size of the boot disk, in GB (10⁹ bytes). Default: no minimum."""
     min_memory_mib: int = 0
-    """Least memory in MiB."""
+    """Minimum memory, in MiB. Default: no minimum."""
     resource_pool: str = 'default'
-    """MAAS resource pool; absent: MAAS's own, `default`. The empty text lets machines of all pools through."""
+    """MAAS resource pool to allocate from. An empty string allows any resource pool. Default: `default`."""
     tags: list[str] = default([])
-    """MAAS tags that a machine must have, all of them."""
+    """MAAS tags that a machine must have. All listed tags are required. Default: none."""
 
 
 class MachineMemory(Data):
-    """Of a machine."""
+    """State that the engine remembers about a machine."""
 
     excluded: str | None = None
-    """Why its host excludes it until then; absent: it has failed."""
+    """The caller's reason for excluding the machine until `quarantined_until_ms`. Absent if the machine is quarantined
+    after a failure.
+    """
     failures: list[int] = default([])
-    """When it failed: the last 8."""
+    """Times of the machine's failures in the last 24 hours, up to the 8 most recent."""
     orphan_since_ms: int | None = None
-    """Since when it is ours without a node."""
+    """Time since which the machine has been allocated to a cluster without having a node."""
     quarantined_until_ms: int | None = None
-    """Not to be allocated before."""
+    """Time until which the machine must not be allocated, in milliseconds since the Unix epoch."""
     returning_since_ms: int | None = None
-    """Since when it is on its way back."""
+    """Time at which the machine's release began, in milliseconds since the Unix epoch."""
     stuck: bool = False
-    """It did not come back in time."""
+    """Whether the machine's release has failed or exceeded its deadline."""
     tried_ms: int | None = None
-    """When a release was last tried."""
+    """Time of the last release retry, in milliseconds since the Unix epoch."""
     tries: int = 0
-    """Releases tried."""
+    """Number of times that the release has been retried."""
 
 
 class MachinePool(Data):
-    """A pool of machines."""
+    """A group of MAAS machines that are deployed with the same image and user data."""
 
     drain_deadline_s: int = 900
-    """With `kubernetes`: seconds that the pods of a node get to leave it."""
+    """Time allowed for draining a node, in seconds. Only used with `kubernetes`. Default: 900."""
     erase: Erase = 'none'
-    """How MAAS erases the disks of a released machine."""
+    """How MAAS erases the disks when a machine is released: `none`, `quick` or `secure`. Default: `none`."""
     image: str
-    """The image, such as `ubuntu/noble`. Machines with another one are replaced."""
+    """MAAS image to deploy, such as `ubuntu/noble`. Changing it replaces the pool's machines."""
     in_memory: bool = False
-    """Whether machines run the image from memory: nothing of it is written to their disks. Needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1."""
+    """Deploy the image to memory (ephemeral deployment) without writing to the disks. Requires at least 16 GiB of
+    memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    """
     keep_disks: list[str] = default([])
-    """Disks whose content survives when the machine is installed anew, by the names that MAAS shows when the pool first takes the machine. Needs `same_machine`."""
+    """Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the names that MAAS shows when
+    the pool first allocates the machine. Requires `same_machine`. Default: none.
+    """
     machines: MachineConditions = default({'resource_pool': 'default'})
-    """Which machines it takes."""
+    """Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`."""
     max_parallel: int = 1
-    """How many machines are replaced at a time."""
+    """Maximum number of machines that are replaced at the same time. Default: 1."""
     max_size: int | None = None
-    """Most machines of such a pool."""
+    """Maximum size to which `palette-maas pools scale` can scale the pool. Requires `min_size`."""
     min_size: int | None = None
-    """Fewest machines of a pool that can be scaled without its document. At least one: on it stands how many there are to be."""
+    """Minimum size to which `palette-maas pools scale` can scale the pool. Requires `max_size`. Must be at least 1,
+    because the desired size is stored on one of the pool's machines.
+    """
     name: str
-    """Name of the pool, unique in the document."""
+    """Name of the pool: 1 to 63 lowercase letters, digits and dashes. Must be unique in the document."""
     on_drain_deadline: OnDrainDeadline = 'wait'
-    """What happens then: the machine waits, or its pods are deleted."""
+    """What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` it by deleting the remaining pods.
+    Default: `wait`.
+    """
     ready: ReadyCheck = default({'within_s': 900})
-    """When a deployed machine counts as ready; absent: at once."""
+    """Readiness check for deployed machines. By default, a machine is ready as soon as it is deployed."""
     repair: Repair | None = None
-    """What may be done with a machine in use that is silent, before it is replaced. Absent: nothing."""
+    """Repair steps to try on an unreachable machine before it is replaced. Default: no repair."""
     rolling_update: Strategy = 'expand_first'
-    """How outdated machines are replaced: `expand_first`, `contract_first` or `custom` with `max_surge` and `max_unavailable`."""
+    """Strategy for replacing outdated machines: `expand_first`, `contract_first`, or `custom` with `max_surge` and
+    `max_unavailable`. Default: `expand_first`.
+    """
     same_machine: bool = False
-    """Whether a replaced machine is installed anew itself, instead of another one taking its place. Needs `contract_first`, and an administrator's key."""
+    """Redeploy an outdated machine instead of replacing it with a different machine. Requires
+    `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
+    """
     size: int
-    """Number of machines. With `min_size` and `max_size` the pool begins with it, and `palette-maas pools scale` changes it from then on."""
+    """Number of machines. If `min_size` and `max_size` are set, this is only the initial size, and
+    `palette-maas pools scale` changes it afterwards.
+    """
     tests: list[str] = default([])
-    """Names or tags of MAAS's testing scripts that a machine has to pass before it is installed. One that fails is marked as broken, and another one is taken."""
+    """Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails is
+    marked Broken, and another machine is allocated. Default: none.
+    """
     user_data: str | None = None
-    """What cloud-init gets: a file beside the document, or the text itself if it has several lines. Machines with another text are replaced."""
+    """cloud-init user data: a path relative to the document, or inline multi-line text. Changing the content replaces
+    the pool's machines.
+    """
 
 
 class MachineRequirements(Data):
-    """Which MAAS machines a pool takes. A machine must satisfy all of it."""
+    """Constraints for the MAAS machines of a node pool. A machine must meet all of them."""
 
     arch: Arch = 'amd64'
-    """CPU architecture. Palette does not choose machines by it: use a tag or a resource pool."""
+    """CPU architecture: `amd64` or `arm64`. Palette does not select machines by architecture, so also use a tag or a
+    resource pool. Default: `amd64`.
+    """
     availability_zones: list[str] = default([])
-    """MAAS zones; empty: any. Nodes are spread over them."""
+    """MAAS availability zones to spread the nodes across. Default: any zone."""
     min_cpu: int
-    """Least number of CPU cores."""
+    """Minimum number of CPU cores."""
     min_disk_gb: int = 0
-    """Least size of the boot disk in GB (10⁹ bytes). Palette does not choose machines by it: use a tag or a resource pool."""
+    """Minimum size of the boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also use a
+    tag or a resource pool. Default: no minimum.
+    """
     min_memory_mib: int
-    """Least memory in MiB."""
+    """Minimum memory, in MiB."""
     resource_pool: str
-    """MAAS resource pool; the empty text lets machines of all pools through."""
+    """MAAS resource pool to allocate from. An empty string allows any resource pool."""
     spread_by: str | None = None
-    """How the MAAS tags begin that name a finer place than a zone, such as `rack-`: the engine spreads nodes over these places, too."""
+    """Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. The engine also spreads
+    nodes across these domains. Palette and Cluster API ignore it.
+    """
     tags: list[str] = default([])
-    """MAAS tags that a machine must have, all of them. Palette before 4.9.14 asks MAAS for the last one only."""
+    """MAAS tags that a machine must have. All listed tags are required, but Palette versions before 4.9.14 send only
+    the last tag to MAAS. Default: none.
+    """
 
 
 class MachineSeen(Data):
@@ -1604,19 +1743,19 @@ class MachineSeen(Data):
 
 
 class MachineSetMachine(TypedDict):
-    """The one of this system id."""
+    """The machine with this MAAS system ID."""
 
     machine: str
 
 
 class MachineSetTag(TypedDict):
-    """All that carry a tag."""
+    """All machines with this MAAS tag."""
 
     tag: str
 
 
 class MachineSetZone(TypedDict):
-    """All of a zone."""
+    """All machines in this availability zone."""
 
     zone: str
 
@@ -1633,156 +1772,171 @@ class Manifests(Data):
 
 
 class MassFailure(Data):
-    """A mass-failure stop."""
+    """State of an open circuit breaker, which stops node removals after many nodes fail at once."""
 
     as_of_ms: int = 0
-    """The observation counted last."""
+    """Timestamp of the last observation that was counted, so that none is counted twice."""
     clear_: int = 0
-    """Observations running in which it was not so: it ends at 2."""
+    """Number of consecutive observations without the mass failure. The circuit breaker closes at 2."""
     since_ms: int
-    """When it began."""
+    """Time at which the circuit breaker opened, in milliseconds since the Unix epoch."""
 
 
 class Memory(Data):
-    """What `decide` remembers."""
+    """State that `decide` carries from one call to the next, such as timers and failure counts.
+
+    Copy it from each decision into the next `World`. Losing it is safe, but can delay a force delete or a quarantine.
+    """
 
     clock_hwm_ms: int | None = None
-    """The highest clock reading so far."""
+    """Highest `now_ms` seen so far, which is used to detect clock jumps."""
     clusters: dict[str, ClusterMemory] = default({})
-    """By cluster or gateway."""
+    """State of each cluster and gateway, keyed by name."""
     machines: dict[str, MachineMemory] = default({})
-    """By system id."""
+    """State of each machine, keyed by MAAS system ID."""
     nodes: dict[str, NodeMemory] = default({})
-    """By `"cluster/node"`."""
+    """State of each node, keyed by `cluster/node`."""
     pools: dict[str, PoolMemory] = default({})
-    """By `"cluster/pool"`."""
+    """State of each pool, keyed by `cluster/pool`."""
     v: int | None = None
-    """The shape's version: 1."""
+    """Version of this format. Always 1."""
 
 
 class NetSpec(TypedDict):
-    """Where a cluster's addresses come from."""
+    """Subnet and IP address ranges of a cluster or gateway."""
 
     node_mask: NotRequired[int]
-    """Prefix length of one node's share of `pod_cidr` (24; for IPv6 write 64)."""
+    """Prefix length of the block of `pod_cidr` that each node receives. Use 64 for IPv6. Default: 24."""
     pod_cidr: NotRequired[str | None]
-    """Pods."""
+    """CIDR for pod IP addresses."""
     routable_pods: NotRequired[bool]
-    """Pods are reachable from outside: their ranges must not overlap across clusters."""
+    """Whether pod IP addresses are routed outside the cluster. If so, `pod_cidr` must not overlap that of another
+    cluster.
+    """
     service_cidr: NotRequired[str | None]
-    """Services."""
+    """CIDR for service IP addresses."""
     subnet: NotRequired[str | None]
-    """Subnet of the nodes; absent: addresses are not counted."""
+    """ID of the subnet for the nodes. If absent, the engine does not check for free IP addresses."""
     vip: NotRequired[str | None]
-    """Address of the control-plane endpoint."""
+    """Virtual IP address of the control-plane endpoint."""
 
 
 class NetworkDocument(Data):
-    """Address ranges of a cluster. All may be left out; what is given must be disjoint."""
+    """IP address ranges of a cluster or gateway. Every range is optional, and the ranges must not overlap."""
 
     machine_subnet: str | None = None
-    """The MAAS subnet from which nodes get their addresses, by its range (`10.10.0.0/24`)."""
+    """CIDR of the MAAS subnet in which the nodes get their IP addresses, such as `10.10.0.0/24`."""
     node_mask: int | None = None
-    """Prefix length of one node's part of `pod_cidr`; absent: 24, for IPv6 64."""
+    """Prefix length of the block of `pod_cidr` that each node receives. Default: 24 for IPv4, 64 for IPv6."""
     pod_cidr: str | None = None
-    """Range of the pods. It must not overlap the machines' or the services' range."""
+    """CIDR for pod IP addresses. Must not overlap `machine_subnet` or `service_cidr`."""
     routable_pods: bool = False
-    """Whether pods of several clusters share one routed network, so that their ranges must differ."""
+    """Set this if pod IP addresses are routed between clusters. An overlap with another cluster's pod CIDR is then an
+    error instead of a warning. Default: `false`.
+    """
     service_cidr: str | None = None
-    """Range of the services, between /28 and /12."""
+    """CIDR for service IP addresses. For IPv4, the prefix length must be between /12 and /28."""
     vip: str | None = None
-    """Virtual address of the API server, in the machine subnet; absent: MAAS gives one."""
+    """Virtual IP address of the API server, which must be in `machine_subnet`. Only used to validate the address
+    ranges: MAAS assigns the actual address.
+    """
 
 
 class NetworkInput(TypedDict):
-    """What `plan_network` reads."""
+    """Input of `plan_network`."""
 
     desired: Desired
-    """Clusters and gateways."""
+    """The clusters and gateways that need IP addresses."""
     policy: NotRequired[Policy]
-    """Rolling limits that set the peak."""
+    """Policy whose rolling update limits determine the peak number of IP addresses."""
     subnets: NotRequired[list[Subnet]]
-    """Subnets."""
+    """The MAAS subnets and their numbers of free IP addresses."""
 
 
 class NetworkOwner(Data):
-    """Addresses a cluster or gateway needs."""
+    """Number of IP addresses that one cluster or gateway needs."""
 
     peak: int
-    """At most, while rolling."""
+    """Maximum number of IP addresses needed during a rolling update."""
     steady: int
-    """When nothing is being replaced."""
+    """IP addresses needed when no rolling update is in progress."""
 
 
 class NetworkPlan(Data):
-    """Addresses needed and had."""
+    """The IP addresses that clusters and gateways need, compared with what their subnets provide."""
 
     findings: list[Finding]
-    """Overlaps, shortages, warnings."""
+    """Errors and warnings, such as overlapping ranges or too few free IP addresses."""
     owners: dict[str, NetworkOwner]
-    """By cluster or gateway."""
+    """IP addresses needed by each cluster and gateway, keyed by name."""
     subnets: dict[str, SubnetUse]
-    """By subnet."""
+    """IP addresses needed in each subnet, keyed by subnet ID."""
 
 
 class Node(TypedDict):
-    """A node: a machine's part in a cluster, from its allocation on."""
+    """Observed state of a node. For the engine, a node exists as soon as its machine is allocated, before it joins
+    Kubernetes.
+    """
 
     cluster: str
-    """Its cluster or gateway."""
+    """Name of the cluster or gateway that the node belongs to."""
     cordoned: NotRequired[bool]
-    """Unschedulable."""
+    """Whether the node is cordoned (unschedulable)."""
     created_ms: NotRequired[int]
-    """When its machine was allocated (an annotation)."""
+    """Time at which the node's machine was allocated, in milliseconds since the Unix epoch. Stored in an annotation."""
     drain: NotRequired[Drain]
-    """Its drain."""
+    """State of the node's drain, if one has started."""
     endpoint_attached: NotRequired[bool | None]
-    """Whether it serves the control-plane endpoint; absent: the host has no endpoint to manage."""
+    """Whether the node is attached to the control-plane endpoint. Absent if the caller does not manage an endpoint."""
     failed: NotRequired[str | None]
-    """Why it will not become ready any more, if its host knows that of a new node: its machine is given back."""
+    """Reason why a new node will never become ready. Setting it makes the engine release the node's machine."""
     id: str
-    """Its name, unique in its cluster: `"{pool}-{k}"`."""
+    """Name of the node in the form `{pool}-{k}`, unique in its cluster."""
     inplace_revision: NotRequired[str | None]
-    """Labels and taints it carries, hashed."""
+    """Hash of the node's current labels and taints."""
     joined_ms: NotRequired[int | None]
-    """When it first settled (an annotation that the engine records)."""
+    """Time at which the node had first stayed Ready for the policy's `settle_s`. A `Record` action stores it in an
+    annotation.
+    """
     k8s_version: NotRequired[Version | None]
-    """Its kubelet's version; an unreadable one counts as absent."""
+    """Version of the node's kubelet. A value that cannot be parsed is treated as absent."""
     maintenance: NotRequired[Maintenance]
-    """What an operator said about it."""
+    """Whether an operator has locked the node or put it into maintenance."""
     must_go: NotRequired[str | None]
-    """Why it has to go, whatever it was made from: it is replaced when an outdated node would be."""
+    """Reason to replace the node regardless of its revision. Setting it makes the engine treat the node as outdated."""
     must_stay: NotRequired[str | None]
-    """Why it stays for now, in words that follow `it is`, such as `kept until its backup has ended`: it is left alone as a locked node is."""
+    """Reason to keep the node for now. Setting it makes the engine treat the node as locked. The text follows "it is"
+    in messages, such as `kept until its backup has ended`.
+    """
     object: NotRequired[bool]
-    """Whether a Kubernetes node object exists."""
+    """Whether a Kubernetes Node object exists for the node. Default: `true`."""
     pool: str
-    """Its pool."""
+    """Name of the pool that the node belongs to."""
     ready: NotRequired[Tri]
-    """The Ready condition."""
+    """Status of the node's Ready condition: true, false or unknown."""
     ready_since_ms: NotRequired[int | None]
-    """When `ready` last changed."""
+    """Time at which `ready` last changed, in milliseconds since the Unix epoch."""
     revision: NotRequired[str | None]
-    """What it was made from."""
+    """Revision (configuration hash) that the node was deployed with."""
     system_id: NotRequired[str | None]
-    """Its machine."""
+    """MAAS system ID of the node's machine."""
     unready: NotRequired[str | None]
-    """Why it is not ready, if its host finds that out itself. The host then decides how long that may last: the engine neither restarts the machine nor
-    gives it up.
+    """Reason why the node is not ready, if the caller runs its own health checks. While this is set, the engine
+    neither restarts nor replaces the machine: the caller decides how long to wait.
     """
     zone: NotRequired[str | None]
-    """Its zone."""
+    """MAAS availability zone of the node."""
 
 
 class NodeMemory(Data):
-    """Of a node."""
+    """State that the engine remembers about a node."""
 
     power_cycle_ms: int | None = None
-    """When it was last power-cycled."""
+    """Time at which the engine last power-cycled the node's machine."""
     power_on_ms: int | None = None
-    """When it was last powered on."""
+    """Time at which the engine last powered on the node's machine."""
     suspect_since_ms: int | None = None
-    """Since when it is not well."""
+    """Time since which the node has been unhealthy, in milliseconds since the Unix epoch."""
 
 
 class NodeSeen(Data):
@@ -1809,125 +1963,127 @@ class NodeSeen(Data):
 
 
 class Observed(TypedDict):
-    """One observation of the whole fleet."""
+    """A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision."""
 
     as_of_ms: int
-    """The server's clock, taken before the first read."""
+    """Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read."""
     clusters: NotRequired[dict[str, ClusterObs]]
-    """Records of clusters and gateways."""
+    """Stored record of each cluster and gateway, keyed by name."""
     etcd: NotRequired[dict[str, EtcdView]]
-    """etcd by cluster or gateway."""
+    """State of etcd, keyed by cluster or gateway name."""
     machines: NotRequired[list[Machine]]
-    """MAAS machines."""
+    """All MAAS machines, both free and in use."""
     nodes: NotRequired[list[Node]]
-    """Nodes of clusters and gateways."""
+    """Nodes of all clusters and gateways."""
     pcgs: NotRequired[dict[str, PcgObs]]
-    """Gateways that Palette manages."""
+    """State of each Palette-managed gateway, keyed by name."""
     pending: NotRequired[list[PendingAction]]
-    """Actions whose call has begun and is not yet reflected above."""
+    """Actions that the caller has started, and whose effects are not in this snapshot yet."""
     subnets: NotRequired[list[Subnet]]
-    """Subnets; of one that is not listed the addresses are not counted."""
+    """MAAS subnets. The engine does not check for free IP addresses in a subnet that is not listed."""
     unread: NotRequired[list[str]]
-    """What could not be read this time: `machines`, `nodes/<cluster>`, `etcd/<cluster>`. Nothing follows from its absence above."""
+    """Sources that could not be read: `machines`, `nodes/<cluster>` or `etcd/<cluster>`. The engine draws no
+    conclusions from data that is missing from these sources.
+    """
 
 
 class OsPatching(Data):
-    """Patching of the nodes' operating system."""
+    """Settings for patching the operating system of the nodes."""
 
     patch_on_boot: bool = False
-    """Patch once, when a node first boots."""
+    """Apply patches once, when a node first boots. Default: `false`."""
     reboot_if_required: bool = False
-    """Reboot nodes whose patches need it."""
+    """Reboot a node if its patches require a reboot. Default: `false`."""
     schedule: Schedule | None = None
-    """When security patches are applied; absent: never on a schedule."""
+    """Cron schedule for applying security patches. Default: no scheduled patching."""
 
 
 class Owner(Data):
-    """Whose a machine is."""
+    """The cluster, pool and node that a machine is allocated to."""
 
     cluster: str
-    """Cluster or gateway."""
+    """Name of the cluster or gateway."""
     node: str | None = None
-    """Node."""
+    """Name of the node, if known."""
     pool: str | None = None
-    """Pool."""
+    """Name of the pool, if known."""
 
 
 class OwnerRuleIs(Data, of='OwnerRule'):
-    """This one (an absent pool or node: any)."""
+    """The machine must have this owner. An omitted pool or node matches any pool or node."""
 
     is_: Owner
 
 
 class PackOverride(Data):
-    """A pack of the profile whose values are replaced."""
+    """Overrides the values of one pack in the cluster profile."""
 
     name: str
-    """Name of the pack in the profile."""
+    """Name of the pack in the cluster profile."""
     tag: str | None = None
-    """Version tag of the pack; absent: as in the profile."""
+    """Version tag of the pack. Default: the version in the cluster profile."""
     values_: str
-    """The values, as the text of the pack's `values.yaml`."""
+    """Replacement contents of the pack's `values.yaml`, as a string."""
 
 
 class PaletteAccess(Data):
-    """How the installation logs in to Palette: with an API key, or with a user's e-mail address and password."""
+    """URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`."""
 
     api_key: SecretSource | None = None
-    """Where the API key is read from."""
+    """Where to read the Palette API key from. Required unless you set `user` and `password`."""
     ca_certificate: str | None = None
-    """File with the certificate of the authority that signed Palette's, if it is none of the public ones."""
+    """Path to the certificate of the private CA that signed Palette's TLS certificate. Not needed for a public CA."""
     insecure: bool = False
-    """Whether Palette's certificate is not checked."""
+    """Skip verification of Palette's TLS certificate. Default: `false`."""
     organization: str | None = None
-    """The organization, for users of several."""
+    """Palette organization to log in to, if the user belongs to more than one."""
     password: SecretSource | None = None
-    """Where the user's password is read from."""
+    """Where to read the password of `user` from."""
     url: str
-    """Address of the console, such as `https://console.spectrocloud.com`."""
+    """URL of the Palette console, such as `https://console.spectrocloud.com`."""
     user: str | None = None
-    """E-mail address of the user, instead of a key."""
+    """Email address of a Palette user to log in as, instead of using `api_key`. Requires `password`."""
 
 
 class PcgObs(TypedDict):
-    """A gateway that Palette manages, as Palette reports it."""
+    """State of a Palette-managed gateway, as reported by Palette."""
 
     healthy: NotRequired[bool]
-    """Whether it is healthy."""
+    """Whether Palette reports the gateway as healthy."""
     size: NotRequired[int]
-    """Its nodes."""
+    """Number of gateway nodes."""
     state: NotRequired[str | None]
-    """Palette's state."""
+    """State that Palette reports, such as `running`."""
     version: NotRequired[Version | None]
-    """Its version; an unreadable one counts as absent."""
+    """Version of the gateway. A value that cannot be parsed is treated as absent."""
 
 
 class PcgSpec(TypedDict):
-    """A private cloud gateway: planned as a cluster of this one control-plane pool."""
+    """Desired state of a Private Cloud Gateway. The engine treats a gateway as a cluster with only a control-plane pool."""
 
     delete_requested_ms: NotRequired[int | None]
-    """When its deletion was asked for."""
+    """Time at which the gateway's deletion was requested, in milliseconds since the Unix epoch."""
     id: str
-    """Its name, unique among clusters and gateways."""
+    """Name of the gateway. Must be unique among clusters and gateways."""
     managed_by: NotRequired[ManagedBy]
-    """Who carries it out."""
+    """Back end that manages the gateway. Default: `engine`."""
     network: NotRequired[NetSpec]
-    """Where its addresses come from."""
+    """Subnet and IP address ranges of the gateway."""
     pool: PoolSpec
-    """Its nodes: role control plane, size 1 or 3."""
+    """The gateway's node pool. It must have the control-plane role and a size of 1 or 3."""
     requested_ms: int
-    """When it was asked for."""
+    """Time at which the gateway was requested, in milliseconds since the Unix epoch."""
     reuses_name: NotRequired[bool]
-    """An earlier gateway bore its name: what is recorded of that one says nothing of this."""
+    """Whether a deleted gateway had the same name. If so, the engine ignores the observed record of that gateway."""
 
 
 class PendingAction(TypedDict):
-    """An action whose call has begun and whose effect the observation may not show yet."""
+    """An action that the caller has started, and whose effect may not be visible in the observed state yet."""
 
     action: Action | Mapping[str, Any]
-    """The action."""
+    """The action that was started."""
     issued_ms: int
-    """When the call began."""
+    """Time at which the action was started, in milliseconds since the Unix epoch."""
 
 
 class Place(Data):
@@ -1944,222 +2100,267 @@ class Place(Data):
 
 
 class Plan(Data):
-    """What will happen."""
+    """The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
+
+    Check `feasible` first. If it is false, `blockers` explains why the change cannot finish.
+    """
 
     alternatives: list[Alternative]
-    """The same request done otherwise."""
+    """Results of the same request with the opposite strategy, or with one more spare machine."""
     blockers: list[Finding]
-    """Why not."""
+    """Errors that prevent the plan from finishing. Empty if the plan is feasible."""
     duration_p50_s: int
-    """How long, when every step takes its median."""
+    """Estimated duration in seconds, if every step takes its median time."""
     duration_p90_s: int
-    """How long, when every step takes its 90th percentile."""
+    """Estimated duration in seconds, if every step takes its 90th-percentile time."""
     fallbacks_used: int
-    """Steps at which Expand First fell back to Contract First."""
+    """Number of times that Expand First fell back to Contract First."""
     feasible: bool
-    """Whether it comes to its end."""
+    """Whether the request is accepted and the simulation reaches the desired state."""
     machines_reused: int
-    """Machines that were released and taken again."""
+    """Number of times that a released machine is allocated again."""
     min_available: dict[str, int]
-    """Fewest nodes available at any time, by `"cluster/pool"`."""
+    """Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`."""
     min_etcd_tolerance: dict[str, int]
-    """Fewest etcd failures tolerated at any time, by cluster."""
+    """Minimum number of etcd member failures that each cluster can tolerate at any time, keyed by cluster name."""
     peak_ips: dict[str, int]
-    """Most addresses used at once beyond those in use at the beginning, by subnet."""
+    """Maximum number of additional IP addresses in use at any time, keyed by subnet ID."""
     peak_machines: dict[str, int]
-    """Most machines held at once, by `"cluster/pool"`."""
+    """Maximum number of machines that each pool uses at any time, keyed by `cluster/pool`."""
     planner: Planner
-    """Whose rules."""
+    """The rules that were simulated: the engine's or Cluster API's."""
     risks: list[Finding]
-    """What may go wrong meanwhile, and for how long."""
+    """Warnings about the change, such as a period of reduced capacity."""
     steps: list[Step]
-    """What happens when."""
+    """The simulated steps, in chronological order."""
 
 
 class Policy(TypedDict):
-    """What the host may set for a fleet; every field has a default."""
+    """Limits, timeouts and step durations that apply to all clusters. Every field has a default."""
 
     bad_drain_s: NotRequired[int]
-    """A drain of an unhealthy node is cut off after this."""
+    """Maximum time to drain an unhealthy node, in seconds. Default: 60."""
     cancel_hold_s: NotRequired[int]
-    """After a cancelled drain no voluntary one for this long."""
+    """Time to wait after a cancelled drain before the next planned drain in that pool, in seconds. Default: 600."""
     etcd_view_max_age_s: NotRequired[int]
-    """An older etcd view is Unknown."""
+    """Maximum age of an etcd observation, in seconds. After this, the state of etcd counts as unknown. Default: 120."""
     failure_limit: NotRequired[int]
-    """Failures of new nodes that freeze a rollout."""
+    """Number of failed new nodes after which a rolling update is suspended. Default: 2."""
     grace_s: NotRequired[int]
-    """A node may be not well this long before anything is done."""
+    """Time that a node may be unhealthy before the engine power-cycles or replaces it, in seconds. Default: 300."""
     lease_held_while_returning: NotRequired[bool]
-    """Whether a machine on its way back still holds its address."""
+    """Whether a machine keeps its IP address until its release has finished. Default: `false`."""
     limits: NotRequired[Limits]
-    """Largest fleet accepted."""
+    """Maximum numbers of clusters, nodes and machines."""
     maintenance_tag: NotRequired[str]
-    """The MAAS tag of machines that somebody works on: they and their nodes are left alone."""
+    """MAAS tag that marks a machine as in maintenance. The engine skips such machines and their nodes.
+    Default: `maintenance`.
+    """
     max_concurrent_deploys: NotRequired[int]
-    """Machines being deployed at a time, in the whole fleet."""
+    """Maximum number of machines that are deployed at the same time, across all clusters. Default: 10."""
     max_concurrent_provisions: NotRequired[int]
-    """Clusters being provisioned at a time."""
+    """Maximum number of clusters that are provisioned at the same time. Default: 5."""
     max_pools_rolling: NotRequired[int]
-    """Worker pools of a cluster that roll at a time."""
+    """Maximum number of worker pools per cluster that are updated at the same time. Default: 1."""
     observation_max_age_s: NotRequired[int]
-    """An older observation is not acted upon."""
+    """Maximum age of an observation that the engine acts on, in seconds. Default: 600."""
     quarantine_base_s: NotRequired[int]
-    """Quarantine of a machine after its first failure."""
+    """Quarantine period after a machine's first failure, in seconds. It doubles with each further failure.
+    Default: 1800.
+    """
     quarantine_max_s: NotRequired[int]
-    """Longest quarantine."""
+    """Maximum quarantine period, in seconds. Default: 86400."""
     queue_while_resizing: NotRequired[bool]
-    """Whether a resizing gateway makes creates and deletes wait."""
+    """Delay cluster creations and deletions while their gateway is being resized. Default: `true`."""
     remediation: NotRequired[bool]
-    """Whether unhealthy nodes are powered on, power-cycled and replaced."""
+    """Automatically power on, power-cycle and replace unhealthy nodes. Default: `true`."""
     settle_s: NotRequired[int]
-    """A new node must be ready this long before it counts."""
+    """Time that a new node must stay Ready before it counts as joined, in seconds. Default: 60."""
     suggest_broken_after: NotRequired[int]
-    """Failures in 24 h after which marking the machine broken is suggested."""
+    """Number of failures within 24 hours after which the engine suggests marking a machine as broken. Default: 3."""
     timings: NotRequired[Timings]
-    """Step times."""
+    """Expected durations and deadlines of steps such as deploying and draining."""
 
 
 class PoolCapacity(Data):
-    """What a pool finds of machines."""
+    """Result of the capacity check for one pool: how many machines it needs, and how many are available."""
 
     available: int
-    """Machines that it gets when every demand before it is served: at most `need`."""
+    """Number of machines that the pool gets after higher-priority pools are served. At most `need`."""
     excluded: dict[str, int]
-    """How many machines each constraint keeps out; a machine counts once for every constraint that it misses."""
+    """Number of machines that each constraint rules out. A machine is counted once for every constraint that it fails."""
     first_eta_ms: int | None = None
-    """When the first of them should be back, or the first quarantine ends."""
+    """Estimated time at which the first releasing or quarantined machine becomes free, in milliseconds since the Unix
+    epoch.
+    """
     fitting: int
-    """Free machines that meet all of its constraints, whoever else may want them."""
+    """Number of free machines that meet the pool's constraints, including machines that other pools need."""
     need: int
-    """Machines that it still needs to reach its size."""
+    """Number of additional machines that the pool needs to reach its size."""
     pool: str
-    """The pool."""
+    """Name of the pool."""
     quarantined: int
-    """Machines that would fit, but failed lately and are left alone for a while."""
+    """Number of matching machines that are quarantined after a recent failure."""
     returning: int
-    """Fitting machines on their way back to MAAS's pool."""
+    """Number of matching machines that are being released and will become free."""
     spare: int
-    """Fitting machines beyond that: spares for Expand First, unless another pool takes them."""
+    """Number of matching machines that remain free afterwards. Expand First can use them as spares, unless another
+    pool allocates them.
+    """
     zones: dict[str, int]
-    """The fitting ones by zone."""
+    """The `fitting` count for each availability zone."""
 
 
 class PoolMemory(Data):
-    """Of a pool."""
+    """State that the engine remembers about a pool."""
 
     last_cancel_ms: int | None = None
-    """The last cancelled drain: starts the hold-off."""
+    """Time at which a drain was last cancelled. Planned drains then wait for the policy's `cancel_hold_s`."""
     last_k: int = 0
-    """The highest number given to a node."""
+    """Highest number used so far in a node name (`{pool}-{k}`)."""
     reached: int | None = None
-    """The size last reached, lowered by a shrink."""
+    """Size at which the pool was last complete. Scaling down lowers it."""
     rollout: RolloutMemory | None = None
-    """The rollout under way."""
+    """State of the rolling update in progress, if any."""
 
 
 class PoolSpec(TypedDict):
-    """A pool of alike nodes."""
+    """Desired state of a pool of identically configured nodes.
+
+    A spec sets the pool's size, its machine constraints and its rolling update strategy. Changing `revision` replaces
+    the nodes, whereas changing `inplace_revision` updates them in place.
+    """
 
     allow_workloads: NotRequired[bool]
-    """Whether workloads may run on a control plane."""
+    """Allow workloads to be scheduled on the nodes. Control-plane pools only. Default: `false`."""
     approved_k8s_version: NotRequired[Version | None]
     """The Kubernetes version of `approved_revision`."""
     approved_revision: NotRequired[str | None]
-    """The last approved revision, while a repave is not approved."""
+    """The last approved revision. It remains the target while a repave is pending or reverted."""
     arch: NotRequired[str | None]
-    """Architecture of a machine, as MAAS writes it (`amd64/generic`); absent: any."""
+    """Required CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture."""
     azs: NotRequired[list[str]]
-    """The MAAS zones its machines come from; empty: any."""
+    """MAAS availability zones to spread the nodes across. Default: any zone."""
     drain_deadline_s: NotRequired[int]
-    """How long a drain may take."""
+    """Time allowed for draining a node, in seconds. Default: 900."""
     erase: NotRequired[Erase]
-    """How disks are erased at release."""
+    """How to erase the disks when a machine is released. Default: `none`."""
     hold_returning: NotRequired[bool | None]
-    """Whether a machine on its way back still counts as held; absent: unless its disks are erased securely (which takes hours)."""
+    """Whether machines that are being released still count toward the pool's machine limit. Default: `true`, unless
+    `erase` is `secure`, which takes hours.
+    """
     id: str
-    """Its name, unique in the cluster."""
+    """Name of the pool. Must be unique in the cluster."""
     inplace_revision: NotRequired[str | None]
-    """Labels and taints, hashed: applied to running nodes without replacing them."""
+    """Hash of the desired labels and taints. A change is applied to running nodes without replacing them."""
     k8s_version: NotRequired[Version | None]
     """The Kubernetes version of `revision`."""
     labels: NotRequired[dict[str, str]]
-    """Node labels: validated here, applied by the host through `inplace_revision`."""
+    """Kubernetes labels for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
+    changes.
+    """
     max_parallel: NotRequired[int]
-    """Nodes replaced at a time, at least 1 (control plane: exactly 1)."""
+    """Maximum number of nodes that are replaced at the same time. Must be at least 1, and exactly 1 for a control
+    plane. Default: 1.
+    """
     max_unhealthy: NotRequired[Pct]
-    """Above this many unhealthy nodes none is replaced (workers)."""
+    """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. Worker pools
+    only. Default: `40%`.
+    """
     min_cpu: NotRequired[int]
-    """Least CPU cores of a machine."""
+    """Minimum number of CPU cores per machine. Default: 1."""
     min_disk_gb: NotRequired[int]
-    """Least size of a machine's boot disk."""
+    """Minimum size of a machine's boot disk, in GB. Default: 0."""
     min_mem_mib: NotRequired[int]
-    """Least memory of a machine."""
+    """Minimum memory per machine, in MiB. Default: 0."""
     node_repave_interval_s: NotRequired[int]
-    """Pause between two replaced nodes (workers)."""
+    """Minimum time between two node replacements, in seconds. Worker pools only. Default: 0."""
     on_drain_deadline: NotRequired[OnDrainDeadline]
-    """What happens then."""
+    """What to do if a drain exceeds `drain_deadline_s`. Default: `wait`."""
     on_no_spare: NotRequired[OnNoSpare]
-    """What Expand First does without a spare machine."""
+    """What an Expand First update does if no spare machine matches. Default: `wait`."""
     reservation: NotRequired[str | None]
-    """Takes only machines with this reservation; absent: only those without one."""
+    """Allocate only machines whose `reservation` has this value. If absent, allocate only unreserved machines."""
     resource_pool: str
-    """The MAAS resource pool its machines come from."""
+    """MAAS resource pool to allocate from. An empty string allows any resource pool."""
     resumed_ms: NotRequired[int | None]
-    """When this pool was last resumed."""
+    """Time of the last resume request for this pool, in milliseconds since the Unix epoch."""
     revision: str
-    """What its nodes should be made from."""
+    """Hash of the desired node configuration, such as the image and Kubernetes version. Nodes with a different
+    revision are outdated.
+    """
     role: PoolRole
-    """Control plane or worker."""
+    """Whether this is the control-plane pool or a worker pool."""
     size: int
-    """Nodes wanted."""
+    """Desired number of nodes."""
     skip_update: NotRequired[bool]
-    """Leave outdated nodes alone (workers)."""
+    """Do not replace outdated nodes. Worker pools only. Default: `false`."""
     spread_by: NotRequired[str | None]
-    """How the tags begin that name a finer place than a zone, such as `rack-`: nodes are spread over these places too."""
+    """Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. Nodes are also spread
+    across these domains.
+    """
     strategy: NotRequired[Strategy]
-    """How outdated nodes are replaced."""
+    """Rolling update strategy for replacing outdated nodes. Default: `expand_first`."""
     subnet: NotRequired[str | None]
-    """Subnet of its addresses; absent: the cluster's."""
+    """ID of the subnet for the pool's nodes. Default: the cluster's subnet."""
     tags: NotRequired[list[str]]
-    """MAAS tags that a machine must carry, all of them."""
+    """MAAS tags that a machine must have. All listed tags are required."""
     taints: NotRequired[list[Taint]]
-    """Node taints: as labels."""
+    """Kubernetes taints for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
+    changes.
+    """
 
 
 class PoolStatus(Data):
-    """Where a pool stands."""
+    """Node counts and rolling update status of one pool."""
 
     available: int
-    """Nodes that take work."""
+    """Number of nodes that are Ready and can run workloads."""
     held: int
-    """Machines that count against the pool's ceiling."""
+    """Number of machines that count toward the pool's machine limit. By default, this includes machines that are being
+    released.
+    """
     live: int
-    """Nodes that are or become nodes."""
+    """Number of nodes that exist or are being created, excluding those whose machines are being released."""
     progress: Progress
-    """How far it is."""
+    """Progress of the pool toward its desired state."""
     rollout: Rollout
-    """The rollout."""
+    """State of the pool's rolling update."""
     size: int
-    """Nodes wanted."""
+    """Desired number of nodes."""
     up_to_date: int
-    """Nodes at the target."""
+    """Number of joined nodes that have the target revision and are in an allowed zone."""
 
 
 class PoolsDocument(Data):
-    """Pools of machines as a user describes them: so many, with this image."""
+    """Desired configuration of one or more machine pools: the contents of `pools.yaml`.
+
+    A machine pool is a group of MAAS machines that run the same image. Applying the document allocates and deploys
+    missing machines, replaces outdated machines and releases surplus machines. It requires neither Palette nor
+    Kubernetes.
+    """
 
     kubernetes: KubernetesWorkers | None = None
-    """The Kubernetes cluster whose workers the machines are: their nodes are drained before they go. Their `user_data` has them join it."""
+    """Kubernetes cluster in which the machines are worker nodes. If set, each node is drained before its machine is
+    released or redeployed. Your `user_data` must join the machines to the cluster.
+    """
     max_concurrent_deploys: int = 10
-    """How many machines of all pools MAAS deploys at a time: as many as its network and its image servers bear."""
+    """Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a value that your
+    network and image servers can handle. Default: 10.
+    """
     max_lost: Pct | None = None
-    """`apply` does not begin if more machines in use would be lost: so many, or a share of those that there are, rounded down."""
+    """Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
+    fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
+    Default: no limit.
+    """
     name: str
-    """Whose the machines are; it is written on them in MAAS."""
+    """Name of this set of pools: 1 to 63 lowercase letters, digits and dashes. It is recorded on each machine in MAAS
+    to mark ownership.
+    """
     pools: list[MachinePool]
-    """The pools."""
+    """The machine pools to manage."""
     schema_version: int = 1
-    """Version of this shape: 1, also if it is left out."""
+    """Version of the document format. Must be 1. Default: 1."""
 
 
 class PoolsPreview(Data):
@@ -2188,12 +2389,12 @@ class PoolsPreview(Data):
 
 
 class Position(Data):
-    """A place in a text: line and column, both counted from 1, columns in characters."""
+    """A line and column in a source text."""
 
     column: int
-    """Column in characters, from 1."""
+    """Column number in characters, starting at 1."""
     line: int
-    """Line, from 1."""
+    """Line number, starting at 1."""
 
 
 class Preflight(Data):
@@ -2208,14 +2409,16 @@ class Preflight(Data):
 
 
 class PreviewOptions(TypedDict):
-    """How to preview."""
+    """Options for `preview`."""
 
     alternatives: NotRequired[bool]
-    """Also compare with the other strategy and with one more spare machine."""
+    """Also simulate the opposite rolling update strategy, and the effect of one more spare machine. Default: `true`."""
     max_steps: NotRequired[int]
-    """Give up after this many steps."""
+    """Maximum number of steps to simulate before the preview fails with `E_MAX_STEPS`. Default: 10000."""
     planner: NotRequired[Planner | None]
-    """Whose rules; absent: the engine's, or Cluster API's for what Palette manages."""
+    """Rules to simulate. Default: Cluster API's rules for clusters that Palette or Cluster API manages, and the
+    engine's rules otherwise.
+    """
 
 
 class Problem(Data):
@@ -2238,68 +2441,76 @@ class Problem(Data):
 
 
 class Progress(Data):
-    """How far something is."""
+    """Progress of a cluster, gateway or pool toward its desired state."""
 
     done: int
-    """Nodes as desired (when deleting: machines given back)."""
+    """Number of nodes that are in the desired state. During a deletion, the number of released machines."""
     eta_ms: int | None = None
-    """Likely end, at the median step times."""
+    """Estimated completion time, based on median step durations, in milliseconds since the Unix epoch. Absent if it
+    cannot be estimated.
+    """
     total: int
-    """Nodes in all."""
+    """Total number of nodes."""
 
 
 class Proxy(Data):
-    """An HTTP proxy; both addresses are needed."""
+    """HTTP proxy settings. Both `http_proxy` and `https_proxy` are required."""
 
     ca_certificate: str | None = None
-    """File with the certificate of the authority that signed the proxy's."""
+    """Path to the certificate of the CA that signed the proxy's TLS certificate."""
     http_proxy: str
-    """Proxy for `http://` addresses, without credentials."""
+    """Proxy URL for `http://` requests. Put credentials in `user` and `password`, not in the URL."""
     https_proxy: str
-    """Proxy for `https://` addresses, without credentials."""
+    """Proxy URL for `https://` requests. Put credentials in `user` and `password`, not in the URL."""
     no_proxy: list[str] = default([])
-    """Hosts, domains (`.example.com`) and ranges that are reached directly: MAAS, the machines, pods and services belong here."""
+    """Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. Must include the MAAS host, the machines'
+    domain and subnet, and the pod and service CIDRs.
+    """
     password: SecretSource | None = None
-    """Where the user's password is read from."""
+    """Where to read the password of `user` from."""
     user: str | None = None
-    """The user, if the proxy asks for one."""
+    """Username, if the proxy requires authentication. Requires `password`."""
 
 
 class ReadyCheck(Data):
-    """When a deployed machine counts as ready."""
+    """Readiness check for the deployed machines of a pool."""
 
     port: int | None = None
-    """A TCP port that has to answer at one of the machine's addresses."""
+    """TCP port that must accept connections on one of the machine's IP addresses. Default: no port check."""
     replace_after_s: int | None = None
-    """Seconds after which a machine in use that is no longer ready is replaced, or installed anew with `same_machine`. Absent: it is left as it is."""
+    """Replace an in-use machine after it has been unready for this many seconds. With `same_machine`, the machine is
+    redeployed instead. Default: never.
+    """
     within_s: int = 900
-    """Seconds from its deployment. A new machine that takes longer is given back, and another one is tried."""
+    """Time that a new machine has to become ready after deployment, in seconds. A machine that takes longer is
+    released, and another machine is tried. Default: 900.
+    """
 
 
 class Rebuild(Data):
-    """What going from one document to another does to the nodes of a pool."""
+    """Whether a document change replaces the nodes of one pool, and which fields cause it."""
 
     because: list[str]
-    """The fields that do it: `/ssh_keys`, `/machines/min_cpu`."""
+    """Paths of the changed fields that cause the replacement, such as `/ssh_keys` or `/machines/min_cpu`."""
     pool: str
-    """The pool."""
+    """Name of the pool."""
     replaced: bool
-    """Whether its nodes are replaced."""
+    """Whether the change replaces the pool's nodes."""
 
 
 class Refusal(Data):
-    """Why a request was not accepted."""
+    """Error that explains why the engine rejected a request or could not parse its input."""
 
     args: dict[str, Any]
-    """The values in the message."""
+    """The values in the message, in machine-readable form."""
     code: Code
-    """Code."""
+    """Stable code that identifies the problem, such as `E_CAPACITY`."""
     hint: str
-    """What to do."""
+    """Suggested fix. May be empty."""
     message: str
-    """What is the matter."""
+    """Human-readable description of the problem."""
     retry_after_ms: int | None = None
-    """The same request may be accepted after this many milliseconds."""
+    """Time after which the same request may succeed, in milliseconds. Absent if no such time is known."""
 
 
 class ReleasedPools(Data):
@@ -2314,24 +2525,34 @@ class ReleasedPools(Data):
 
 
 class Repair(Data):
-    """What is done with a server in use that is silent, before another one takes its place: see `ready.replace_after_s`. A step comes only if those before have not
-    helped; one without its time is left out. Kubernetes can ask for a restart or another server by a label on the node, at any time.
+    """Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
+
+    Steps run in order until the machine recovers, and a step without a delay is skipped. You can also request a restart
+    or a replacement at any time by labeling the Kubernetes node.
     """
 
     max_unhealthy: Pct = '40%'
-    """If more machines of the pool are silent at once, none is touched: the network is the likelier cause. So many, or a share of them, at least one."""
+    """Suspend repairs while more than this number or percentage of the pool's machines are unreachable, because a
+    network failure is then more likely. The limit is never less than one machine. Default: `40%`.
+    """
     power_cycle_after_s: int | None = None
-    """Seconds of silence after which its power is cut and switched on again."""
+    """Power-cycle a machine after it has been unreachable for this many seconds. Default: skip this step."""
     replace_label: str = 'nke.nvidia.com/terminate=requested-by-nvsentinel'
-    """The label by which somebody asks for another server in place of a node's. Empty: nobody can."""
+    """Node label (`key=value`) that requests a replacement machine. An empty string disables such requests.
+    Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
+    """
     restart_after_s: int | None = None
-    """Seconds of silence after which it is shut down and started."""
+    """Shut down and restart a machine after it has been unreachable for this many seconds. Default: skip this step."""
     restart_label: str = 'nke.nvidia.com/reboot=requested-by-nvsentinel'
-    """The label by which somebody asks for a restart of a node; it is removed after that. Empty: nobody can."""
+    """Node label (`key=value`) that requests a restart. The label is removed after the restart. An empty string
+    disables such requests. Default: `nke.nvidia.com/reboot=requested-by-nvsentinel`.
+    """
     test_after_s: int | None = None
-    """Seconds of silence after which it is tested. One that fails is not started again."""
+    """Run `tests` on a machine after it has been unreachable for this many seconds. A machine that fails is not
+    started again. Default: skip this step.
+    """
     tests: list[str] = default([])
-    """Names or tags of MAAS's testing scripts for that. Needs an administrator's key."""
+    """Names or tags of the MAAS testing scripts to run after `test_after_s`. Requires a MAAS admin API key."""
 
 
 class RepairPreview(Data):
@@ -2361,151 +2582,153 @@ class RepairedServers(Data):
 
 
 class RequestAbort(TypedDict):
-    """Stop a cluster that is still being provisioned, and give everything back."""
+    """Cancel the provisioning of a cluster, and release all of its machines."""
 
     actor_role: Role
-    """Who asks."""
+    """Role of the user who makes the request."""
     id: str
-    """Cluster."""
+    """Name of the cluster to abort."""
     kind: Literal['abort']
 
 
 class RequestApproveRepave(TypedDict):
-    """Approve a change that replaces nodes."""
+    """Approve a pending repave, which is a change that replaces nodes."""
 
     id: str
-    """Cluster."""
+    """Name of the cluster that has the pending repave."""
     kind: Literal['approve_repave']
 
 
 class RequestBeginMaintenance(TypedDict):
-    """Empty machines and leave them alone, so that somebody can work on them."""
+    """Put machines into maintenance. The engine drains their nodes, and skips them until the maintenance ends."""
 
     kind: Literal['begin_maintenance']
     machines: MachineSet
-    """Which."""
+    """The machines to put into maintenance."""
 
 
 class RequestConfirmOff(TypedDict):
-    """Confirm that a node is off whose machine cannot tell: what waits for that goes on."""
+    """Confirm that a node is powered off when its BMC cannot report that. The engine can then delete the Node object."""
 
     id: str
-    """Cluster."""
+    """Name of the node's cluster."""
     kind: Literal['confirm_off']
     node: str
-    """Node."""
+    """Name of the node that is powered off."""
 
 
 class RequestCreate(TypedDict):
     """Create a cluster."""
 
     cluster: ClusterSpec
-    """The cluster."""
+    """Spec of the cluster to create."""
     kind: Literal['create']
     queue_if_short: NotRequired[bool]
-    """Accept it although machines are short now; it waits."""
+    """If there are too few machines, queue the cluster instead of rejecting the request. Default: `false`."""
 
 
 class RequestCreatePcg(TypedDict):
-    """Create a gateway."""
+    """Create a Private Cloud Gateway."""
 
     kind: Literal['create_pcg']
     pcg: PcgSpec
-    """The gateway."""
+    """Spec of the gateway to create."""
 
 
 class RequestDelete(TypedDict):
     """Delete a provisioned cluster."""
 
     actor_role: Role
-    """Who asks."""
+    """Role of the user who makes the request."""
     id: str
-    """Cluster."""
+    """Name of the cluster to delete."""
     kind: Literal['delete']
 
 
 class RequestDeletePcg(TypedDict):
-    """Delete a gateway whose clusters are all deleted."""
+    """Delete a gateway. All clusters that use it must be deleted first."""
 
     id: str
-    """Gateway."""
+    """Name of the gateway to delete."""
     kind: Literal['delete_pcg']
 
 
 class RequestEndMaintenance(TypedDict):
-    """Take them back."""
+    """End the maintenance of machines, which returns their nodes to service."""
 
     kind: Literal['end_maintenance']
     machines: MachineSet
-    """Which."""
+    """The machines to return to service. Must equal the set that began the maintenance."""
 
 
 class RequestForceDelete(TypedDict):
-    """Declare a cluster deleted that has been Deleting or Aborting for 15 minutes, leaving orphans."""
+    """Mark a cluster as deleted without releasing its remaining machines. Allowed after it has been Deleting or
+    Aborting for 15 minutes.
+    """
 
     actor_role: Role
-    """Who asks: administrators only."""
+    """Role of the user who makes the request. Must be a tenant admin or project admin."""
     id: str
-    """Cluster."""
+    """Name of the cluster to force-delete."""
     kind: Literal['force_delete']
     reason: NotRequired[str]
-    """Why."""
+    """Free-text reason for the force delete."""
 
 
 class RequestPause(TypedDict):
-    """Stop everything voluntary."""
+    """Pause a cluster, so that no nodes are created, replaced or removed."""
 
     id: str
-    """Cluster."""
+    """Name of the cluster to pause."""
     kind: Literal['pause']
 
 
 class RequestResizePcg(TypedDict):
-    """Change a gateway's size: 1 to 3."""
+    """Scale a gateway from 1 node to 3 nodes."""
 
     id: str
-    """Gateway."""
+    """Name of the gateway to resize."""
     kind: Literal['resize_pcg']
     size: int
-    """Nodes."""
+    """New number of nodes."""
 
 
 class RequestResume(TypedDict):
-    """Go on; ends a freeze too."""
+    """Resume a paused cluster, and restart any suspended rolling update."""
 
     id: str
-    """Cluster."""
+    """Name of the cluster to resume."""
     kind: Literal['resume']
     pool: NotRequired[str | None]
-    """Only this pool."""
+    """Restart only the suspended rolling update of this pool. Default: all pools."""
 
 
 class RequestRevertRepave(TypedDict):
-    """Refuse it."""
+    """Reject a pending repave, so that the nodes stay at the last approved revision."""
 
     id: str
-    """Cluster."""
+    """Name of the cluster that has the pending repave."""
     kind: Literal['revert_repave']
 
 
 class RequestUpdate(TypedDict):
-    """Change a cluster to this."""
+    """Replace the spec of an existing cluster."""
 
     cluster: ClusterSpec
-    """The cluster as it should be."""
+    """The cluster's complete new spec."""
     kind: Literal['update']
 
 
 class RequestUpgradePcg(TypedDict):
-    """Upgrade a gateway."""
+    """Upgrade a gateway by replacing its nodes."""
 
     id: str
-    """Gateway."""
+    """Name of the gateway to upgrade."""
     k8s_version: NotRequired[Version | None]
-    """Its Kubernetes version."""
+    """Kubernetes version of the new nodes. Default: the current version."""
     kind: Literal['upgrade_pcg']
     revision: str
-    """New revision."""
+    """Revision (configuration hash) of the new nodes."""
 
 
 class Resource(Data):
@@ -2524,62 +2747,64 @@ class Resource(Data):
 
 
 class RolloutFrozen(Data, of='Rollout'):
-    """Stopped for this reason: `new_revision_failing` or `no_progress`."""
+    """The rolling update is suspended. The value is the reason: `new_revision_failing` or `no_progress`."""
 
     frozen: str
 
 
 class RolloutMemory(Data):
-    """Of a rollout."""
+    """State that the engine remembers about a pool's rolling update."""
 
     failed_machines: list[str] = default([])
-    """The machines they failed on."""
+    """MAAS system IDs of the machines on which new nodes failed."""
     failed_ms: int | None = None
-    """When one last failed."""
+    """Time at which a new node last failed, in milliseconds since the Unix epoch."""
     failures: int = 0
-    """Nodes at target that failed since one at target last became Active."""
+    """Number of new nodes that have failed since the last successful node of the target revision."""
     frozen_ms: int | None = None
-    """When it was frozen."""
+    """Time at which the rolling update was suspended, in milliseconds since the Unix epoch."""
     last_progress_ms: int
-    """When a node last became Active or Gone."""
+    """Time of the most recent progress, such as a node becoming active or being removed."""
     revision: str
-    """Its target."""
+    """Target revision of the rolling update."""
     started_ms: int
-    """When it began."""
+    """Time at which the rolling update began, in milliseconds since the Unix epoch."""
 
 
 class RolloutWaiting(Data, of='Rollout'):
-    """Waits for this: `observation`, or one of the kinds of `Unblock`, such as `machine` or `control_plane`."""
+    """The rolling update is waiting. The value is `observation` or an `UnblockKind` name, such as `machine` or
+    `control_plane`.
+    """
 
     waiting: str
 
 
 class Scan(Data):
-    """One kind of scan."""
+    """Settings for one type of scan."""
 
     schedule: Schedule
-    """When it runs."""
+    """Cron schedule for the scan."""
 
 
 class ScanPolicy(Data):
-    """Which scans run, and when."""
+    """Schedules for Palette's compliance and security scans."""
 
     kube_bench: Scan | None = None
-    """Configuration security, against the CIS benchmark."""
+    """kube-bench scan, which checks the cluster configuration against the CIS benchmark. Default: disabled."""
     kube_hunter: Scan | None = None
-    """Penetration testing."""
+    """kube-hunter scan, which runs penetration tests. Default: disabled."""
     sonobuoy: Scan | None = None
-    """Conformance testing."""
+    """Sonobuoy scan, which runs the Kubernetes conformance tests. Default: disabled."""
 
 
 class SecretSourceEnv(Data, of='SecretSource'):
-    """An environment variable, by its name."""
+    """Read the secret from the environment variable with this name."""
 
     env: str
 
 
 class SecretSourceFile(Data, of='SecretSource'):
-    """A file, by its path; white space around its text does not count."""
+    """Read the secret from the file at this path, ignoring leading and trailing whitespace."""
 
     file: str
 
@@ -2632,126 +2857,134 @@ class SilentServer(Data):
 
 
 class Status(Data):
-    """Where a cluster or gateway stands."""
+    """Status of one cluster or gateway."""
 
     conditions: list[Condition]
-    """What else holds."""
+    """Active conditions, such as `Degraded` or `CapacityShort`."""
     last_progress_ms: int | None = None
-    """When it last got anywhere."""
+    """Time of the most recent progress, such as a node joining, in milliseconds since the Unix epoch."""
     pools: dict[str, PoolStatus]
-    """Its pools."""
+    """Status of each pool, keyed by name."""
     progress: Progress
-    """How far it is."""
+    """Progress toward the desired state, summed over all pools."""
     queue_position: int | None = None
-    """Place among those that wait to start, from 1."""
+    """Position in the queue of clusters that are waiting to be provisioned, starting at 1."""
     state: State
-    """State."""
+    """Lifecycle state, such as `running` or `updating`."""
 
 
 class Step(Data):
-    """What happens at one moment."""
+    """One step of a plan: the actions that start at the same simulated time."""
 
     actions: list[Action]
-    """What."""
+    """Actions that start in this step."""
     at_ms: int
-    """When."""
+    """Simulated time of the step, in milliseconds since the Unix epoch."""
     why: list[Explain]
-    """Why."""
+    """Explanations for the step's actions."""
 
 
 class StepTime(TypedDict):
-    """How long a step takes."""
+    """Expected duration and deadline of one step, such as deploying a machine."""
 
     deadline_s: int
-    """After this it has failed."""
+    """Time after which the step counts as failed, in seconds."""
     p50_s: int
-    """In half of all cases."""
+    """Median duration, in seconds."""
     p90_s: int
-    """In nine of ten cases."""
+    """90th-percentile duration, in seconds."""
 
 
 class StrategyCustom(TypedDict):
-    """That many more, that many fewer (workers)."""
+    """Set explicit limits for extra and unavailable nodes. Worker pools only."""
 
     custom: StrategyCustomCustom
 
 
 class StrategyCustomCustom(TypedDict):
     max_surge: Pct
-    """Nodes above the size; a percentage rounds up."""
+    """Maximum number of nodes above the pool's size during an update. Accepts a number or a percentage (rounded
+    up).
+    """
     max_unavailable: Pct
-    """Nodes below the size; a percentage rounds down."""
+    """Maximum number of unavailable nodes during an update. Accepts a number or a percentage (rounded down)."""
 
 
 class Subnet(TypedDict):
-    """A MAAS subnet."""
+    """Observed state of a MAAS subnet."""
 
     cidr: str
-    """Its range."""
+    """CIDR of the subnet, such as `10.10.0.0/24`."""
     free_ips: NotRequired[int]
-    """Addresses that can still be given out."""
+    """Number of IP addresses that MAAS can still assign."""
     gateway: NotRequired[str | None]
-    """Gateway address."""
+    """IP address of the subnet's default gateway."""
     id: str
-    """Its id."""
+    """ID by which cluster and pool specs refer to the subnet."""
     reserved: NotRequired[list[str]]
-    """Reserved ranges."""
+    """Reserved IP ranges of the subnet, as CIDRs."""
 
 
 class SubnetUse(Data):
-    """Addresses needed of a subnet."""
+    """Number of IP addresses needed in one subnet."""
 
     headroom: int
-    """Free addresses and those in use, less the peak; 0 for a subnet that was not handed in, of which no addresses are counted."""
+    """IP addresses that remain free at the peak, or a negative number for a shortage. Always 0 for a subnet that was
+    not in the input.
+    """
     peak: int
-    """At most, while rolling."""
+    """Maximum number of IP addresses needed during a rolling update."""
     steady: int
-    """When nothing is being replaced."""
+    """IP addresses needed when no rolling update is in progress."""
 
 
 class Taint(TypedDict):
-    """A node taint."""
+    """A Kubernetes node taint."""
 
     effect: str
-    """`NoSchedule`, `PreferNoSchedule` or `NoExecute` (checked by `validate`)."""
+    """Effect of the taint: `NoSchedule`, `PreferNoSchedule` or `NoExecute`."""
     key: str
-    """Key."""
+    """Key of the taint, such as `example.com/gpu`."""
     value: NotRequired[str | None]
-    """Value."""
+    """Optional value of the taint."""
 
 
 class Timings(TypedDict):
-    """Step times, learned by the host."""
+    """Expected durations and deadlines of each step, for estimates and timeouts. You can replace the defaults with your
+    own measurements.
+    """
 
     allocate: NotRequired[StepTime]
-    """Allocate a machine."""
+    """Time to allocate a machine."""
     deploy: NotRequired[StepTime]
-    """Deploy it (the deadline lies after MAAS's own 30 minutes)."""
+    """Time to deploy a machine. The default deadline is longer than MAAS's own 30-minute timeout."""
     drain: NotRequired[StepTime]
-    """Drain a node."""
+    """Time to drain a node."""
     join: NotRequired[StepTime]
-    """From deployed to a node that reports."""
+    """Time from the end of a deployment until the node registers with Kubernetes."""
     power: NotRequired[StepTime]
-    """Power on or cycle until the node is ready again."""
+    """Time from powering on or power-cycling a machine until its node is Ready again."""
     quick_erase: NotRequired[StepTime]
-    """Erase quickly."""
+    """Time for a quick disk erase."""
     release: NotRequired[StepTime]
-    """Release a machine."""
+    """Time to release a machine, excluding disk erasure."""
     remove: NotRequired[StepTime]
-    """Move the leader, remove the member."""
+    """Time to transfer etcd leadership and remove an etcd member."""
     secure_erase: NotRequired[EraseRate]
-    """Erase fully."""
+    """Throughput of a secure (full) disk erase."""
     settle: NotRequired[StepTime]
-    """Learner, promotion, ready for `settle_s`."""
+    """Time from registration until the node has been Ready for `settle_s`. For a control-plane node, this includes
+    promoting its etcd learner.
+    """
 
 
 class Unblock(Data):
-    """What would change a verdict."""
+    """An event or operator action that would end a wait."""
 
     args: dict[str, Any]
-    """Which."""
+    """Details, such as the node name, the expected time (`at_ms`, `eta_ms`) or the operator's task (`do`)."""
     kind: UnblockKind
-    """What kind of thing."""
+    """What the engine is waiting for, such as a machine or an approval."""
 
 
 class UpdatePreview(Data):
@@ -2787,77 +3020,101 @@ class UpdatedCluster(Data):
 
 
 class WorkerPoolDocument(Data):
-    """A worker pool."""
+    """One entry of `workers` in a cluster document: a pool of identically configured worker nodes."""
 
     drain_deadline_s: int = 900
-    """How long draining a node may take, in seconds."""
+    """Time allowed for draining a node, in seconds. Palette ignores it. Default: 900."""
     erase: Erase = 'none'
-    """How MAAS erases the disks of a released machine."""
+    """How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
+    Palette and Cluster API, the MAAS settings apply. Default: `none`.
+    """
     in_memory: bool = False
-    """Whether the nodes run from memory: nothing is written to their disks. Through Cluster API only; needs at least 16 GiB, and MAAS 3.5.10, 3.6.3 or 3.7.1."""
+    """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
+    16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    """
     labels: dict[str, str] = default({})
-    """Labels of the nodes."""
+    """Kubernetes labels to set on the pool's nodes. Default: none."""
     machines: MachineRequirements
-    """Which machines it takes."""
+    """Constraints for allocating the pool's MAAS machines."""
     max_parallel: int = 1
-    """How many nodes are replaced at a time."""
+    """Maximum number of nodes that are replaced at the same time. Palette uses only `rolling_update` for this.
+    Default: 1.
+    """
     max_size: int | None = None
-    """Most nodes of an autoscaled pool; an autoscaler must run in the cluster."""
+    """Maximum number of nodes for autoscaling. Requires `min_size`, and an autoscaler that runs in the cluster."""
     max_unhealthy: Pct = '40%'
-    """No unhealthy node is replaced while more than this many are unhealthy; through Cluster API none ever is with 0."""
+    """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
+    API, 0 disables replacement. Palette ignores it. Default: `40%`.
+    """
     min_size: int | None = None
-    """Least number of nodes of an autoscaled pool."""
+    """Minimum number of nodes for autoscaling. Requires `max_size`."""
     name: str
-    """Name of the pool, unique in the cluster; its nodes are called `{name}-1`, `{name}-2`, …"""
+    """Name of the pool, which must be unique in the cluster. The engine names its nodes `{name}-1`, `{name}-2` and so
+    on.
+    """
     node_repave_interval_s: int = 0
-    """Least time between two replaced nodes, in seconds."""
+    """Minimum time between two node replacements, in seconds. Default: 0."""
     on_drain_deadline: OnDrainDeadline = 'wait'
-    """What happens then."""
+    """What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
+    PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+    """
     on_no_spare: OnNoSpare = 'wait'
-    """What Expand First does when no spare machine fits."""
+    """What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
+    and Cluster API always wait once the update has started. Default: `wait`.
+    """
     on_vm_hosts: bool = False
-    """Whether the nodes are virtual machines, which MAAS makes on its VM hosts: as large as `machines` says, with a disk of 60 GB if that says none.
-    Resource pool, zones and tags are those of the hosts.
+    """Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
+    with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
     """
     remove_first: list[str] = default([])
-    """Host names of the nodes that go first when the pool gets smaller; absent: Palette chooses."""
+    """Hostnames of the nodes to remove first when the pool is scaled down. By default, the back end chooses the nodes."""
     rolling_update: Strategy = 'expand_first'
-    """How outdated nodes are replaced: `expand_first`, `contract_first` or `custom` with `max_surge` and `max_unavailable`."""
+    """Strategy for replacing outdated nodes: `expand_first`, `contract_first`, or `custom` with `max_surge` and
+    `max_unavailable`. Default: `expand_first`.
+    """
     size: int
-    """Number of nodes; with `min_size` and `max_size` the pool begins with it, and the autoscaler decides from then on."""
+    """Number of nodes. If `min_size` and `max_size` are set, this is only the initial size, and the cluster autoscaler
+    changes it afterwards.
+    """
     skip_update: bool = False
-    """Leave outdated nodes as they are. With Palette they keep their versions until this is `false` again, and are replaced then."""
+    """Do not replace the pool's outdated nodes. With Palette, the nodes keep their versions until you set this back to
+    `false`, and are replaced then. Default: `false`.
+    """
     taints: list[Taint] = default([])
-    """Taints of the nodes."""
+    """Kubernetes taints to set on the pool's nodes. Default: none."""
 
 
 class World(TypedDict):
-    """Everything `decide` reads."""
+    """The complete input of the engine: current time, desired state, observed state, memory and policy.
+
+    The engine reads nothing else, so the same `World` always gives the same result. Before each call to
+    `decide`, update `now_ms` and `observed`, and copy `memory` from the previous decision.
+    """
 
     desired: NotRequired[Desired]
-    """What is wanted."""
+    """Desired state of all clusters and gateways."""
     memory: NotRequired[Memory | Mapping[str, Any]]
-    """What the previous decision asked to be kept; losing it is safe."""
+    """The `memory` of the previous decision. Losing it is safe."""
     now_ms: int
-    """The host's clock at this call."""
+    """The caller's current time, in milliseconds since the Unix epoch."""
     observed: NotRequired[Observed]
-    """What was seen."""
+    """Observed state of MAAS, Kubernetes and etcd."""
     policy: NotRequired[Policy]
-    """Limits, timings and tolerances."""
+    """Limits, timeouts and step durations."""
 
 
 Action = Union["ActionAllocate", "ActionDeploy", "ActionRecord", "ActionAttachEndpoint", "ActionDetachEndpoint", "ActionDrain", "ActionCancelDrain", "ActionMoveEtcdLeader", "ActionRemoveEtcdMember", "ActionRelease", "ActionDeleteNodeObject", "ActionPowerOn", "ActionPowerCycle", "ActionApplyInPlace", "ActionFinishDeleted", "ActionNotify", "ActionUnknown"]
-"""One thing for the host to do.
+"""One operation for the caller to execute, such as allocating a machine or draining a node.
 
-The host carries it out iff no pending action has the same id and the `Guard` holds at that moment. Every action is safe to repeat
-under its guard. The id is `"{cluster}/{pool}/{node}/{verb}"`, `-` standing for a missing part and the system id for a missing node.
+Execute the action only if no pending action has the same `id` and its `Guard` holds at that moment. An action is
+safe to repeat as long as its guard holds.
 """
 AnswerKind = Literal['text', 'texts', 'yes_no', 'one', 'several', 'secret']
 """What an answer looks like."""
 Arch = Literal['amd64', 'arm64']
 """CPU architecture of a pool's machines."""
 Change = Literal['other_strategy', 'one_more_spare']
-"""What an alternative changes."""
+"""How an alternative plan differs from the requested one."""
 CheckName = Literal['document', 'maas_server', 'palette_server', 'maas_key', 'palette_key', 'project', 'gateway', 'cloud_account', 'cluster_profile', 'name', 'dns', 'clocks', 'backups', 'domain', 'image', 'placement', 'machines', 'network', 'plan']
 """What is looked at."""
 CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
@@ -2867,21 +3124,21 @@ ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChang
 Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK']
 """The stable code of a refusal or a warning."""
 ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind']
-"""The conditions."""
+"""Types of status conditions for clusters and gateways."""
 Created = list[Resource]
 """The ledger of an operation: everything that exists, or may exist, because of it. In the order in which it should be removed."""
 DeployMode = Literal['init', 'join_control_plane', 'join_worker']
-"""A node's part in its cluster."""
+"""How a newly deployed node enters its cluster."""
 DiagnosticCode = Literal['ClockWentBackwards', 'ClockJumpedForward', 'ClockHwmReset', 'ObservationFromFuture', 'Unmanaged', 'MachineNotListed', 'TimeInFuture', 'MachineOwnedTwice', 'DuplicateId', 'UnknownPool', 'LimitExceeded']
-"""The oddities."""
+"""Types of inconsistency in the engine's input."""
 DrainBy = Literal['none', 'engine', 'operator']
-"""Who drains a node."""
+"""Who started a node's drain."""
 DrainState = Literal['done', 'blocked', 'running']
-"""How far a drain is."""
+"""Progress of a node's drain."""
 Erase = Literal['none', 'quick', 'secure']
-"""How disks are erased at release."""
+"""How MAAS erases a machine's disks when it is released."""
 Etcd = Literal['stacked', 'external', 'opaque']
-"""How a cluster's etcd is run."""
+"""Where a cluster's etcd runs, and whether its members are observable."""
 Event = Union["EventStep", "EventCreated", "EventReused", "EventRemoved", "EventState", "EventProgress", "EventCondition", "EventPaletteEvent", "EventNode", "EventMachine", "EventRepavePending", "EventWarning", "EventApplyManifest", "EventLookFailed", "EventDifference"]
 """Something that happened, and when.
 
@@ -2893,63 +3150,69 @@ Figure = Literal['peak_machines', 'min_available', 'new_nodes', 'duration']
 GatewayStep = Union["GatewayStepAsk", "GatewayStepDone"]
 """What comes next."""
 IncludeClusterResources = Literal['always', 'auto', 'never']
-"""Whether a backup includes objects outside of namespaces."""
+"""Whether a backup includes cluster-scoped (non-namespaced) resources."""
 MachineSet = Union["MachineSetMachine", "MachineSetZone", "MachineSetTag"]
-"""A machine, or all that have something in common."""
+"""Selects MAAS machines by system ID, zone or tag."""
 MachineStatus = Literal['new', 'commissioning', 'failed_commissioning', 'missing', 'ready', 'reserved', 'deployed', 'retired', 'broken', 'deploying', 'allocated', 'failed_deployment', 'releasing', 'failed_releasing', 'disk_erasing', 'failed_disk_erasing', 'rescue_mode', 'entering_rescue_mode', 'failed_entering_rescue_mode', 'exiting_rescue_mode', 'failed_exiting_rescue_mode', 'testing', 'failed_testing', 'unknown']
-"""MAAS's machine status, by the lower-case names of its enumeration; its labels (`Failed deployment`) are read, too."""
+"""Status of a machine in MAAS. Serialized in snake case (`failed_deployment`). MAAS display names
+(`Failed deployment`) are also accepted on input.
+"""
 Maintenance = Literal['none', 'locked', 'cordoned']
-"""What an operator said about a node."""
+"""An operator's override for a node."""
 ManagedBy = Literal['engine', 'palette', 'cluster_api']
-"""Who carries a cluster or gateway out."""
+"""The back end that creates and updates a cluster or gateway."""
 MemberKind = Literal['voter', 'learner']
-"""What an etcd member is."""
+"""Whether an etcd member is a voter or a learner."""
 OnDrainDeadline = Literal['wait', 'force']
-"""What happens when a drain's deadline is reached."""
+"""What to do if a drain exceeds its deadline."""
 OnNoSpare = Literal['wait', 'fallback_contract', 'refuse']
-"""What Expand First does without a spare machine."""
+"""What an Expand First update does if no spare machine matches the pool."""
 OwnerRule = Union["Literal['none']", "OwnerRuleIs"]
-"""Who must own a machine."""
+"""The owner that a guard requires a machine to have."""
 Pct = Union["int", "str"]
-"""A count (5) or a share of a pool's size ("20%")."""
+"""A count (5) or a percentage of a pool's size ("20%")."""
 Planner = Literal['engine', 'cluster_api']
-"""Whose rules a plan follows."""
+"""The set of rules that a preview or decision follows."""
 PoolRole = Literal['control_plane', 'worker']
-"""What a pool's nodes are."""
+"""Whether a pool contains control-plane nodes or worker nodes."""
 Power = Literal['on', 'off', 'error', 'unknown']
 """A machine's power state."""
 Purpose = Literal['apply', 'delete', 'service']
 """What an agreement is for."""
 RecordField = Literal['joined_ms', 'provisioned_ms', 'update_started_ms', 'requested_ms']
-"""A fact that the host writes down."""
+"""The timestamp that a `Record` action stores."""
 Repave = Literal['approved', 'pending', 'reverted']
-"""Whether a change that replaces nodes is approved."""
+"""Approval state of a repave, which is a change that replaces nodes."""
 Request = Union["RequestCreate", "RequestUpdate", "RequestDelete", "RequestAbort", "RequestForceDelete", "RequestPause", "RequestResume", "RequestApproveRepave", "RequestRevertRepave", "RequestBeginMaintenance", "RequestEndMaintenance", "RequestConfirmOff", "RequestCreatePcg", "RequestResizePcg", "RequestUpgradePcg", "RequestDeletePcg"]
-"""A user's request, judged by `admit` and, accepted, written into `Desired`."""
+"""A request to change the desired state, such as creating, updating or deleting a cluster.
+
+Pass it to `preview`) to simulate it, or to `admit` to validate it and get the
+new desired state.
+"""
 ResourceKind = Literal['cluster', 'machine', 'cloud_account', 'gateway', 'dns_name', 'object']
 """What kind of thing a `Resource` is."""
 Role = Literal['tenant_admin', 'project_admin', 'other']
-"""Who asks: only administrators may force a delete."""
+"""Palette role of the user who makes a request. Only admins can force-delete a cluster."""
 Rollout = Union["Literal['idle', 'awaiting_approval', 'progressing', 'complete', 'complete_except_locked', 'paused']", "RolloutWaiting", "RolloutFrozen"]
-"""Where a pool's rollout stands."""
+"""State of a pool's rolling update."""
 Schedule = str
 """A cron expression of five fields: minute, hour, day of the month, month, day of the week."""
 SecretSource = Union["Literal['prompt']", "SecretSourceEnv", "SecretSourceFile"]
-"""Where a secret is read from when it is needed: `{env: MAAS_API_KEY}`, `{file: /run/secrets/maas}` or `prompt`."""
+"""Where to read a secret from: `{env: MAAS_API_KEY}`, `{file: /run/secrets/maas}` or `prompt`."""
 Severity = Literal['error', 'warning']
-"""How bad a finding is."""
+"""Whether a finding is an error or a warning."""
 State = Literal['pending', 'provisioning', 'running', 'updating', 'aborting', 'deleting', 'deleted', 'installing', 'upgrading', 'resizing']
-"""State of a cluster (Pending … Deleted) or gateway (Installing, Running, Upgrading, Resizing, Deleting, Deleted)."""
+"""Lifecycle state of a cluster or gateway. `Installing`, `Upgrading` and `Resizing` apply only to gateways."""
 Strategy = Union["Literal['expand_first', 'contract_first']", "StrategyCustom"]
-"""How outdated nodes are replaced."""
+"""Rolling update strategy for replacing outdated nodes."""
 Tri = Literal[True, False, 'unknown']
-"""Yes, no, or not known."""
+"""True, false or unknown."""
 UnblockKind = Literal['time', 'machine', 'node', 'etcd', 'control_plane', 'gateway', 'approval', 'operator']
-"""Kinds of things that are waited for."""
+"""What the engine is waiting for."""
 Unfinished = Literal['creation', 'change']
 """What of a cluster was begun and is not done yet."""
 Verdict = Literal['did', 'waiting', 'blocked', 'refused']
-"""What became of something."""
+"""Outcome of a rule for a cluster, pool or node."""
 Version = str
 """A Kubernetes version."""
 

@@ -342,7 +342,9 @@ impl Parts {
     fn complete(&self, function: &mut Function, answer: &Type) {
         let Self { class, key } = self;
         let name = &function.signature.ident;
-        let calls = format!("This method sends no request, so chain a call without `.await`: `.{name}().get(…)`.");
+        let calls = format!(
+            "This method sends no request, so chain a call without `.await`: `.{name}().get(…)`."
+        );
         add_to_summary(&mut function.attributes, &[calls]);
         let list = function.body.as_ref().ok();
         let body = quote! {

@@ -94,7 +94,7 @@ impl Example {
         let imports: String = self
             .options
             .iter()
-            .map(|options| format!("use {library}::{options};\n\n"))
+            .map(|options| format!("# mod palette_maas {{ pub use {library} as {client}; }}\nuse palette_maas::{client}::{options};\n\n"))
             .collect();
         format!(
             "\n```no_run\n# async fn example({client}: {library}::Client{given}) -> Result<(), {library}::Error> {{\n\

@@ -152,7 +152,7 @@ pub(crate) fn new(item: TokenStream) -> syn::Result<TokenStream> {
     }
     Ok(quote! {
         impl #name {
-            /// With these; everything else has its default.
+            /// Creates a value from the required fields. All other fields get their defaults.
             #[must_use]
             pub fn new(#(#taken),*) -> Self {
                 Self { #(#given),* }

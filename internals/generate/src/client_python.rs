@@ -19,6 +19,8 @@ const ROOT: &str = "bindings-python/python/palette_maas";
 
 /// What only a package says of itself.
 struct About {
+    /// The overview and example in the docstring of the blocking client.
+    overview: &'static str,
     title: &'static str,
     client: &'static str,
     from_env: &'static str,
@@ -34,6 +36,16 @@ const CLOCK: [&str; 4] = [
 ];
 
 const MAAS: About = About {
+    overview: r#"Collections such as `client.machines` list and create objects. Handles such as `client.machine("node02")` act on one
+object. `call()` sends a raw request to any endpoint. Use `AsyncClient` for asyncio.
+
+```python
+from palette_maas import maas
+
+with maas.Client.from_env() as client:  # Reads MAAS_URL and MAAS_API_KEY.
+    for machine in client.machines.list(status="Ready"):
+        print(machine.hostname, machine.cpu_count)
+```"#,
     title: "Clients for the Canonical MAAS API.",
     client: "MAAS. It takes a URL, such as `http://10.11.12.13:5240/MAAS`, and an API key of the form `consumer:token:secret`",
     from_env: "Creates a client from the environment variables `MAAS_URL` and `MAAS_API_KEY`.",
@@ -41,6 +53,17 @@ const MAAS: About = About {
 };
 
 const PALETTE: About = About {
+    overview: r#"Collections such as `client.clusters` list and create objects. Handles such as `client.cluster("edge-lab")` act on
+one object. Calls apply to a project or to the tenant; `project()` and `tenant()` change the scope. `call()` sends a
+raw request to any endpoint. Use `AsyncClient` for asyncio.
+
+```python
+from palette_maas import palette
+
+with palette.Client.from_env() as client:  # Reads PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT.
+    for profile in client.cluster_profiles.list():
+        print(profile.metadata.name)
+```"#,
     title: "Clients for the Spectro Cloud Palette API.",
     client: "Palette. It takes a URL, such as `https://api.spectrocloud.com`, and an API key",
     from_env: "Creates a client from the environment variables `PALETTE_URL`, `PALETTE_API_KEY` and, optionally, `PALETTE_PROJECT`.",
@@ -809,12 +832,8 @@ impl<'a> Package<'a> {
         if !arguments.is_empty() {
             doc += &format!("\n\nArgs:\n{}", arguments.trim_end());
         }
-        let any = [
-            "The errors that any API call can return.",
-            "Those of any call.",
-            "As any call.",
-        ];
-        if let Some(errors) = told.errors.filter(|errors| !any.contains(&errors.as_str())) {
+        let any = "The errors that any API call can return.";
+        if let Some(errors) = told.errors.filter(|errors| errors != any) {
             doc += &format!("\n\nRaises:\n{}", wrapped(&errors).trim_end());
         }
         Ok(indented(&doc, "        "))
@@ -834,13 +853,12 @@ impl<'a> Package<'a> {
         } else {
             "Its methods are blocking."
         };
-        module.body += &format!(
-            "\n\nclass {name}(_by_hand.{base}):\n    {}\n",
-            docstring(
-                &format!("A client for {}. {ways}", self.about.client),
-                "    "
-            )
-        );
+        let summary = format!("A client for {}. {ways}", self.about.client);
+        let doc = match awaited {
+            true => docstring(&summary, "    "),
+            false => indented(&format!("{summary}\n\n{}", self.about.overview), "    "),
+        };
+        module.body += &format!("\n\nclass {name}(_by_hand.{base}):\n    {doc}\n");
         let mut settings = Vec::new();
         for field in Settings::record().fields {
             let mut setting = self.option(field, false)?;

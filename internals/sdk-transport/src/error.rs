@@ -39,33 +39,33 @@ macro_rules! kinds {
 }
 
 kinds! {
-    InvalidInput = "INVALID_INPUT", "A value was refused before anything was sent: a malformed key, URL, option or document.";
-    BadRequest = "BAD_REQUEST", "The server refused a value (HTTP 400, 405, 413, 414, 415, 422); `fields` names it where the server does.";
-    Unauthorized = "UNAUTHORIZED", "The server does not accept the credentials (HTTP 401).";
-    Forbidden = "FORBIDDEN", "The credentials are valid but may not do this (HTTP 403), or the object is locked.";
-    Scope = "SCOPE", "The object belongs to another scope: a project was needed and not set, or the set one does not fit.";
-    NotFound = "NOT_FOUND", "No such object, or not visible with these credentials (HTTP 404).";
-    AlreadyExists = "ALREADY_EXISTS", "An object with this name or key exists already.";
-    Gone = "GONE", "This part of the API is no longer served (HTTP 410).";
-    StateConflict = "STATE_CONFLICT", "The object is in a state that forbids this (HTTP 409).";
+    InvalidInput = "INVALID_INPUT", "An argument, option or document is invalid, such as a malformed API key or URL. No request was sent.";
+    BadRequest = "BAD_REQUEST", "The server rejected a value (HTTP 400, 405, 413, 414, 415 or 422). `fields` names the invalid fields if the server reports them.";
+    Unauthorized = "UNAUTHORIZED", "The server rejected the credentials (HTTP 401).";
+    Forbidden = "FORBIDDEN", "The credentials lack permission for this action (HTTP 403), or the object is locked.";
+    Scope = "SCOPE", "The object belongs to a different Palette scope (project or tenant) than the client.";
+    NotFound = "NOT_FOUND", "The object does not exist, or is not visible with these credentials (HTTP 404).";
+    AlreadyExists = "ALREADY_EXISTS", "An object with this name or key already exists.";
+    Gone = "GONE", "The server no longer provides this endpoint (HTTP 410).";
+    StateConflict = "STATE_CONFLICT", "The object's current state does not allow this action (HTTP 409).";
     NoMatchingMachine = "NO_MATCHING_MACHINE", "MAAS has no free machine that satisfies the constraints.";
-    RateLimited = "RATE_LIMITED", "The server refused because of too many requests (HTTP 429), also after the retries.";
-    Unavailable = "UNAVAILABLE", "The server cannot answer now (HTTP 502, 503, or a database conflict that outlived its retries).";
-    ServerError = "SERVER_ERROR", "The server failed (HTTP 500 and other 5xx).";
-    OutcomeUnknown = "OUTCOME_UNKNOWN", "The call died on the way and may or may not have been carried out; read the state back before you repeat it.";
-    Connect = "CONNECT", "No connection: refused, unreachable, or the name does not resolve. Nothing was sent.";
-    Tls = "TLS", "The TLS handshake failed, usually an untrusted certificate. Nothing was sent.";
-    Transport = "TRANSPORT", "The connection broke while the answer was awaited or read.";
-    Redirected = "REDIRECTED", "The server answered with a redirect, which is never followed; the message says which URL to configure.";
-    ClockSkew = "CLOCK_SKEW", "The server refuses the time of the request, also after correcting it by the server's clock.";
-    ServerTooOld = "SERVER_TOO_OLD", "The server's version lacks what was asked for.";
-    Decode = "DECODE", "The answer is not what the API describes; the message has the JSON path.";
-    TooLarge = "TOO_LARGE", "The answer is larger or deeper than the configured limit.";
-    Timeout = "TIMEOUT", "The time allowed has passed; a waiter names the last state it saw.";
-    FailedState = "FAILED_STATE", "What was waited for has reached a state from which it cannot succeed; the message has the server's reason.";
-    Cancelled = "CANCELLED", "The caller cancelled.";
-    Refused = "REFUSED", "The lifecycle rules refuse this; `code()` is the refusal's own code (`E_…`).";
-    Internal = "INTERNAL", "A fault of this library; please report it.";
+    RateLimited = "RATE_LIMITED", "The server is still rate-limiting requests after all retries (HTTP 429).";
+    Unavailable = "UNAVAILABLE", "The server is temporarily unavailable (HTTP 502 or 503), or a database conflict persisted after all retries.";
+    ServerError = "SERVER_ERROR", "The server reported an internal error (HTTP 500 or another 5xx status).";
+    OutcomeUnknown = "OUTCOME_UNKNOWN", "The request was interrupted and may or may not have taken effect. Check the current state before you retry.";
+    Connect = "CONNECT", "The client could not resolve the server's hostname or connect to the server. No request was sent.";
+    Tls = "TLS", "The TLS handshake failed, usually because the certificate is not trusted. No request was sent.";
+    Transport = "TRANSPORT", "The connection failed while the client was waiting for or reading the response.";
+    Redirected = "REDIRECTED", "The server responded with a redirect, which the client never follows. The message names the URL to configure.";
+    ClockSkew = "CLOCK_SKEW", "The server rejected the request's timestamp, even after the client adjusted it to the server's clock.";
+    ServerTooOld = "SERVER_TOO_OLD", "The server's version does not support this call or argument.";
+    Decode = "DECODE", "The response does not have the expected format. The message gives the JSON path of the problem.";
+    TooLarge = "TOO_LARGE", "The response exceeds a limit on its size, its number of elements or its number of pages.";
+    Timeout = "TIMEOUT", "The request or wait timed out. For a wait, the message gives the last observed state.";
+    FailedState = "FAILED_STATE", "The object that you are waiting for entered a failed state. The message gives the server's reason.";
+    Cancelled = "CANCELLED", "The caller cancelled the call.";
+    Refused = "REFUSED", "A lifecycle rule does not allow this request. The error's code gives the specific reason, such as `E_CAPACITY`.";
+    Internal = "INTERNAL", "A bug in this library. Please report it.";
 }
 
 impl fmt::Display for ErrorKind {

@@ -264,7 +264,7 @@ mod schema {
         }
         fn json_schema(_: &mut SchemaGenerator) -> Schema {
             json_schema!({
-                "description": "A count (5) or a share of a pool's size (\"20%\").",
+                "description": "A count (5) or a percentage of a pool's size (\"20%\").",
                 "oneOf": [{"type": "integer", "minimum": 0, "maximum": u32::MAX}, {"type": "string", "pattern": "^[0-9]+%?$"}],
             })
         }
@@ -275,7 +275,7 @@ mod schema {
             "Tri".into()
         }
         fn json_schema(_: &mut SchemaGenerator) -> Schema {
-            json_schema!({"description": "Yes, no, or not known.", "enum": [true, false, "unknown"]})
+            json_schema!({"description": "True, false or unknown.", "enum": [true, false, "unknown"]})
         }
     }
 

@@ -17,19 +17,7 @@ Fields = Mapping[str, Union[Value, Sequence[Value]]]
 
 
 class Blocking(_client.Blocking):
-    """A blocking client for the MAAS API.
-
-    Collections such as `client.machines` list and create objects. Handles such as `client.machine("node02")` act on one
-    object. `call()` sends a raw request to any endpoint. Use `AsyncClient` for asyncio.
-
-    ```python
-    from palette_maas import maas
-
-    with maas.Client.from_env() as client:  # Reads MAAS_URL and MAAS_API_KEY.
-        for machine in client.machines.list(status="Ready"):
-            print(machine.hostname, machine.cpu_count)
-    ```
-    """
+    """Base class of the blocking MAAS client, which adds `call()`."""
 
     __slots__ = ()
 

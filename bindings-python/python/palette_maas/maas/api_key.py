@@ -11,89 +11,89 @@ from .._native import Secret
 
 
 class StoredApiKey(Model):
-    """One of the user's API keys, without its secret part."""
+    """One of the current user's API keys, without the token secret."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the API key."""
         return self._get("name")
 
     @property
     def token_key(self) -> str:
-        """The second part of the key, by which it is renamed and deleted."""
+        """The token key (the second part of the API key). Use it to rename or delete the key."""
         return self._get("token_key")
 
 
 class ApiKeys(Calls):
-    """The user's own API keys."""
+    """Manages the current user's API keys."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[StoredApiKey]:
-        """All keys, without their secret parts.
+        """Lists your API keys, without their secrets.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ApiKeys.list", {}, timeout)
 
     @checked
     def create(self, name: str | None = None, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """Makes a key: `consumer:token:secret`, as the client's builder takes it.
+        """Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ApiKeys.create", {"name": name}, timeout)
 
     @checked
     def rename(self, token_key: str | StoredApiKey, name: str, *, timeout: float | timedelta | None = None) -> None:
-        """Renames a key.
+        """Renames an API key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the user has none like it.
+            `NotFoundError` if you have no API key with this token key.
         """
         self._client.invoke("ApiKeys.rename", {"token_key": token_key, "name": name}, timeout)
 
     @checked
     def delete(self, token_key: str | StoredApiKey, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a key; clients with it are refused from now on.
+        """Deletes an API key. MAAS rejects any further requests that use it.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the user has none like it.
+            `NotFoundError` if you have no API key with this token key.
         """
         self._client.invoke("ApiKeys.delete", {"token_key": token_key}, timeout)
 
 
 class AsyncApiKeys(Calls):
-    """The user's own API keys."""
+    """Manages the current user's API keys."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[StoredApiKey]:
-        """All keys, without their secret parts.
+        """Lists your API keys, without their secrets.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ApiKeys.list", {}, timeout)
 
     @checked
     async def create(self, name: str | None = None, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """Makes a key: `consumer:token:secret`, as the client's builder takes it.
+        """Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ApiKeys.create", {"name": name}, timeout)
 
@@ -105,24 +105,24 @@ class AsyncApiKeys(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Renames a key.
+        """Renames an API key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the user has none like it.
+            `NotFoundError` if you have no API key with this token key.
         """
         await self._client.invoke("ApiKeys.rename", {"token_key": token_key, "name": name}, timeout)
 
     @checked
     async def delete(self, token_key: str | StoredApiKey, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a key; clients with it are refused from now on.
+        """Deletes an API key. MAAS rejects any further requests that use it.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the user has none like it.
+            `NotFoundError` if you have no API key with this token key.
         """
         await self._client.invoke("ApiKeys.delete", {"token_key": token_key}, timeout)

@@ -13,84 +13,84 @@ from .._native import List
 
 
 CacheMode = Literal["writeback", "writethrough", "writearound"]
-"""What a bcache does with what is written.
+"""The bcache write policy.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `writeback`: It goes to the fast device and later to the slow one.
-* `writethrough`: It goes to both.
-* `writearound`: It goes to the slow device only.
+* `writeback`: Writes go to the cache first and are flushed to the backing device later.
+* `writethrough`: Writes go to both the cache and the backing device.
+* `writearound`: Writes bypass the cache and go directly to the backing device.
 """
 
 
 class Bcache(Model):
-    """A slow device behind a fast one."""
+    """A bcache device: a slow backing device cached by a fast device, such as an SSD."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the bcache."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def uuid(self) -> str | None:
-        """The UUID."""
+        """The UUID of the bcache."""
         return self._get("uuid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the bcache."""
         return self._get("name")
 
     @property
     def cache_set(self) -> maas.CacheSet | None:
-        """The fast device."""
+        """The cache set (the fast device) that caches the backing device."""
         return self._get("cache_set")
 
     @property
     def backing_device(self) -> maas.Partition | maas.BlockDevice | None:
-        """The slow device."""
+        """The backing device (the slow device that is cached)."""
         return self._get("backing_device")
 
     @property
     def size(self) -> int:
-        """The size, in bytes."""
+        """The size of the bcache, in bytes."""
         return self._get("size")
 
     @property
     def human_size(self) -> str:
-        """The size, in words."""
+        """The size as human-readable text."""
         return self._get("human_size")
 
     @property
     def virtual_device(self) -> maas.BlockDevice | None:
-        """The block device that it makes."""
+        """The virtual block device that the bcache provides."""
         return self._get("virtual_device")
 
     @property
     def cache_mode(self) -> CacheMode | None:
-        """What it does with what is written."""
+        """The bcache write policy: `writeback`, `writethrough` or `writearound`."""
         return self._get("cache_mode")
 
     @property
     def incomplete(self) -> bool | None:
-        """Whether more fields exist than are shown."""
+        """Whether MAAS returned only some of this object's fields."""
         return self._get("incomplete")
 
     @property
     def resource_uri(self) -> str | None:
-        """Its path on the server."""
+        """The API path of the bcache."""
         return self._get("resource_uri")
 
 
 class Bcaches(Handle):
-    """The bcaches of a node. They can be changed while the machine is Ready or Allocated."""
+    """Manages the bcache devices of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -98,15 +98,15 @@ class Bcaches(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Bcache]:
-        """All bcaches of the node.
+        """Lists all bcaches of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.
@@ -115,10 +115,10 @@ class Bcaches(Handle):
 
     @checked
     def get(self, bcache: int | Bcache, *, timeout: float | timedelta | None = None) -> Bcache:
-        """One bcache.
+        """Gets a bcache.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.
@@ -138,20 +138,20 @@ class Bcaches(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Bcache:
-        """Makes a bcache; its `virtual_device` is then formatted and mounted like a disk. Needs an administrator.
+        """Creates a bcache. You can then format and mount its `virtual_device` like a disk. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a new one without.
-            uuid: The UUID. Default: a new one.
-            cache_set: The number of the fast device's cache set.
-            backing_device: The number of the slow device.
-            backing_partition: The number of the slow partition.
-            cache_mode: What it does with what is written.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the bcache. Required when you create one.
+            uuid: The UUID of the bcache. Default: a generated UUID.
+            cache_set: The ID of the cache set to use.
+            backing_device: The ID of the block device to use as the backing device.
+            backing_partition: The ID of the partition to use as the backing device.
+            cache_mode: The bcache write policy: `writeback`, `writethrough` or `writearound`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` without a cache set or a slow device.
+            `BadRequestError` if the cache set or the backing device is missing.
         """
         return self._client.invoke("Bcaches.create", {
             "system_id": self.system_id,
@@ -178,17 +178,17 @@ class Bcaches(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Bcache:
-        """Changes a bcache. Needs an administrator.
+        """Updates a bcache. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a new one without.
-            uuid: The UUID. Default: a new one.
-            cache_set: The number of the fast device's cache set.
-            backing_device: The number of the slow device.
-            backing_partition: The number of the slow partition.
-            cache_mode: What it does with what is written.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the bcache. Required when you create one.
+            uuid: The UUID of the bcache. Default: a generated UUID.
+            cache_set: The ID of the cache set to use.
+            backing_device: The ID of the block device to use as the backing device.
+            backing_partition: The ID of the partition to use as the backing device.
+            cache_mode: The bcache write policy: `writeback`, `writethrough` or `writearound`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.
@@ -207,10 +207,10 @@ class Bcaches(Handle):
 
     @checked
     def delete(self, bcache: int | Bcache, *, timeout: float | timedelta | None = None) -> bool:
-        """Takes a bcache apart. Answers whether there was one. Needs an administrator.
+        """Deletes a bcache. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.
@@ -219,7 +219,7 @@ class Bcaches(Handle):
 
 
 class AsyncBcaches(Handle):
-    """The bcaches of a node. They can be changed while the machine is Ready or Allocated."""
+    """Manages the bcache devices of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -227,15 +227,15 @@ class AsyncBcaches(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Bcache]:
-        """All bcaches of the node.
+        """Lists all bcaches of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.
@@ -244,10 +244,10 @@ class AsyncBcaches(Handle):
 
     @checked
     async def get(self, bcache: int | Bcache, *, timeout: float | timedelta | None = None) -> Bcache:
-        """One bcache.
+        """Gets a bcache.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.
@@ -267,20 +267,20 @@ class AsyncBcaches(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Bcache:
-        """Makes a bcache; its `virtual_device` is then formatted and mounted like a disk. Needs an administrator.
+        """Creates a bcache. You can then format and mount its `virtual_device` like a disk. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a new one without.
-            uuid: The UUID. Default: a new one.
-            cache_set: The number of the fast device's cache set.
-            backing_device: The number of the slow device.
-            backing_partition: The number of the slow partition.
-            cache_mode: What it does with what is written.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the bcache. Required when you create one.
+            uuid: The UUID of the bcache. Default: a generated UUID.
+            cache_set: The ID of the cache set to use.
+            backing_device: The ID of the block device to use as the backing device.
+            backing_partition: The ID of the partition to use as the backing device.
+            cache_mode: The bcache write policy: `writeback`, `writethrough` or `writearound`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` without a cache set or a slow device.
+            `BadRequestError` if the cache set or the backing device is missing.
         """
         return await self._client.invoke("Bcaches.create", {
             "system_id": self.system_id,
@@ -307,17 +307,17 @@ class AsyncBcaches(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Bcache:
-        """Changes a bcache. Needs an administrator.
+        """Updates a bcache. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a new one without.
-            uuid: The UUID. Default: a new one.
-            cache_set: The number of the fast device's cache set.
-            backing_device: The number of the slow device.
-            backing_partition: The number of the slow partition.
-            cache_mode: What it does with what is written.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the bcache. Required when you create one.
+            uuid: The UUID of the bcache. Default: a generated UUID.
+            cache_set: The ID of the cache set to use.
+            backing_device: The ID of the block device to use as the backing device.
+            backing_partition: The ID of the partition to use as the backing device.
+            cache_mode: The bcache write policy: `writeback`, `writethrough` or `writearound`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.
@@ -336,10 +336,10 @@ class AsyncBcaches(Handle):
 
     @checked
     async def delete(self, bcache: int | Bcache, *, timeout: float | timedelta | None = None) -> bool:
-        """Takes a bcache apart. Answers whether there was one. Needs an administrator.
+        """Deletes a bcache. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such bcache.

@@ -13,12 +13,12 @@ from .._native import List
 
 
 BlockDeviceType = Literal["physical", "virtual"]
-"""What a block device is.
+"""Whether a block device is physical or virtual.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `physical`: A disk.
-* `virtual`: Made of others: a logical volume, a RAID, a bcache.
+* `physical`: A physical disk.
+* `virtual`: A device built on other devices: a logical volume, a RAID or a bcache.
 """
 
 
@@ -29,37 +29,37 @@ class BlockDevice(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the block device."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def name(self) -> str:
-        """The name, e.g. `sda`."""
+        """The device name, such as `sda`."""
         return self._get("name")
 
     @property
     def kind(self) -> BlockDeviceType:
-        """What it is."""
+        """Whether the block device is physical or virtual."""
         return self._get("kind")
 
     @property
     def uuid(self) -> str | None:
-        """The UUID, if it is virtual."""
+        """The UUID of the block device. Only virtual devices have one."""
         return self._get("uuid")
 
     @property
     def path(self) -> str:
-        """The path under `/dev`."""
+        """The device path under `/dev`."""
         return self._get("path")
 
     @property
     def id_path(self) -> str | None:
-        """A lasting path under `/dev`."""
+        """A persistent device path, such as one under `/dev/disk/by-id`."""
         return self._get("id_path")
 
     @property
@@ -74,72 +74,74 @@ class BlockDevice(Model):
 
     @property
     def firmware_version(self) -> str | None:
-        """The disk's firmware."""
+        """The disk's firmware version."""
         return self._get("firmware_version")
 
     @property
     def size(self) -> int:
-        """The size, in bytes."""
+        """The size of the block device, in bytes."""
         return self._get("size")
 
     @property
     def block_size(self) -> int:
-        """The size of a block, in bytes."""
+        """The block size, in bytes."""
         return self._get("block_size")
 
     @property
     def available_size(self) -> int:
-        """What is not used yet, in bytes."""
+        """The unused space, in bytes."""
         return self._get("available_size")
 
     @property
     def used_size(self) -> int:
-        """What is used, in bytes."""
+        """The used space, in bytes."""
         return self._get("used_size")
 
     @property
     def used_for(self) -> str:
-        """What it is used for, in words."""
+        """A human-readable summary of what the block device is used for."""
         return self._get("used_for")
 
     @property
     def tags(self) -> list[str]:
-        """Tags, e.g. `ssd`, `rotary`."""
+        """The tags of the block device, such as `ssd` or `rotary`."""
         return self._get("tags")
 
     @property
     def filesystem(self) -> maas.Filesystem | None:
-        """The filesystem on it, if it has no partitions."""
+        """The filesystem on the whole device, if it has no partitions."""
         return self._get("filesystem")
 
     @property
     def partition_table_type(self) -> str | None:
-        """`MBR`, `GPT` or none."""
+        """The partition table type, `MBR` or `GPT`, if the device has a partition table."""
         return self._get("partition_table_type")
 
     @property
     def partitions(self) -> list[maas.Partition]:
-        """The partitions."""
+        """The partitions on the block device."""
         return self._get("partitions")
 
     @property
     def storage_pool(self) -> str | None:
-        """The storage pool of the VM host that holds it."""
+        """The VM host storage pool that contains the disk."""
         return self._get("storage_pool")
 
     @property
     def numa_node(self) -> int | None:
-        """The number of the NUMA node."""
+        """The index of the NUMA node that the block device is attached to."""
         return self._get("numa_node")
 
     @property
     def unchanged(self) -> bool:
-        """Whether a call that changes it found it as asked, so that nothing was done."""
+        """`true` if the call that returned this block device changed nothing because it was already in the requested
+        state.
+        """
         return self._get("unchanged")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the block device."""
         return self._get("resource_uri")
 
     @other_name
@@ -149,8 +151,8 @@ class BlockDevice(Model):
 
 
 class BlockDevices(Handle):
-    """The block devices of a node. One is named by its number or its name. They can be changed while the machine is Ready or
-    Allocated.
+    """Manages the block devices of a node. Identify a device by ID or name. The machine must be Ready or Allocated to
+    change its devices.
     """
 
     __slots__ = ()
@@ -159,15 +161,15 @@ class BlockDevices(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[BlockDevice]:
-        """All block devices of the node.
+        """Lists all block devices of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -176,10 +178,10 @@ class BlockDevices(Handle):
 
     @checked
     def get(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> BlockDevice:
-        """One block device.
+        """Gets a block device.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -200,15 +202,16 @@ class BlockDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Adds a disk that commissioning did not find; sizes are in bytes. Needs an administrator.
+        """Adds a disk that commissioning did not detect. Sizes are in bytes. Requires an administrator.
 
         Args:
             model: The disk's model.
             serial: The disk's serial number.
-            id_path: A lasting path under `/dev`, if there are no model and serial number.
-            numa_node: The number of the NUMA node.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            id_path: A persistent device path, such as one under `/dev/disk/by-id`. Use it if there is no model and
+                serial number.
+            numa_node: The index of the NUMA node that the block device is attached to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -241,19 +244,19 @@ class BlockDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Changes a block device. Needs an administrator.
+        """Updates a block device. Requires an administrator.
 
         Args:
-            name: A new name.
+            name: The new name of the block device.
             model: The disk's model.
             serial: The disk's serial number.
-            id_path: A lasting path under `/dev`.
-            size: The size, in bytes.
-            block_size: The size of a block, in bytes.
-            numa_node: The number of the NUMA node.
-            uuid: The UUID, if it is virtual.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            id_path: A persistent device path, such as one under `/dev/disk/by-id`.
+            size: The size of the block device, in bytes.
+            block_size: The block size, in bytes.
+            numa_node: The index of the NUMA node that the block device is attached to.
+            uuid: The UUID of the block device. Only virtual devices have one.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -274,10 +277,10 @@ class BlockDevices(Handle):
 
     @checked
     def delete(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a block device. Answers whether there was one. Needs an administrator.
+        """Deletes a block device. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -292,10 +295,11 @@ class BlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Adds a tag, by which allocations can ask for the device. Needs an administrator.
+        """Adds a tag to a block device. Storage constraints can match the tag during allocation. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -314,10 +318,10 @@ class BlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Removes a tag. Needs an administrator.
+        """Removes a tag from a block device. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -339,16 +343,16 @@ class BlockDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Puts a filesystem on the whole device. Needs the owner or an administrator.
+        """Formats the whole block device with a filesystem. Requires the owner or an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            label: The label.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the filesystem. Default: a generated UUID.
+            label: The filesystem label.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it has partitions or is a part of something.
+            `BadRequestError` if the device has partitions or belongs to another device, such as a RAID.
         """
         return self._client.invoke("BlockDevices.format", {
             "system_id": self.system_id,
@@ -361,10 +365,11 @@ class BlockDevices(Handle):
 
     @checked
     def unformat(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> BlockDevice:
-        """Removes the filesystem. A device without one is as asked already. Needs the owner or an administrator.
+        """Removes the filesystem from a block device. Has no effect if the device is not formatted. Requires the owner
+        or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -380,13 +385,13 @@ class BlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Mounts the filesystem at a path, perhaps with options of `mount`. Needs the owner or an administrator.
+        """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no filesystem, or something else is mounted there.
+            `BadRequestError` if there is no filesystem or the mount point is already in use.
         """
         return self._client.invoke("BlockDevices.mount", {
             "system_id": self.system_id,
@@ -397,10 +402,10 @@ class BlockDevices(Handle):
 
     @checked
     def unmount(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> BlockDevice:
-        """Unmounts the filesystem. What is not mounted is as asked already. Needs the owner or an administrator.
+        """Unmounts the filesystem. Has no effect if it is not mounted. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -409,10 +414,10 @@ class BlockDevices(Handle):
 
     @checked
     def set_boot_disk(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> None:
-        """Lets the machine boot from this disk. Needs an administrator.
+        """Sets this disk as the machine's boot disk. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -421,8 +426,8 @@ class BlockDevices(Handle):
 
 
 class AsyncBlockDevices(Handle):
-    """The block devices of a node. One is named by its number or its name. They can be changed while the machine is Ready or
-    Allocated.
+    """Manages the block devices of a node. Identify a device by ID or name. The machine must be Ready or Allocated to
+    change its devices.
     """
 
     __slots__ = ()
@@ -431,15 +436,15 @@ class AsyncBlockDevices(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[BlockDevice]:
-        """All block devices of the node.
+        """Lists all block devices of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -448,10 +453,10 @@ class AsyncBlockDevices(Handle):
 
     @checked
     async def get(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> BlockDevice:
-        """One block device.
+        """Gets a block device.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -472,15 +477,16 @@ class AsyncBlockDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Adds a disk that commissioning did not find; sizes are in bytes. Needs an administrator.
+        """Adds a disk that commissioning did not detect. Sizes are in bytes. Requires an administrator.
 
         Args:
             model: The disk's model.
             serial: The disk's serial number.
-            id_path: A lasting path under `/dev`, if there are no model and serial number.
-            numa_node: The number of the NUMA node.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            id_path: A persistent device path, such as one under `/dev/disk/by-id`. Use it if there is no model and
+                serial number.
+            numa_node: The index of the NUMA node that the block device is attached to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -513,19 +519,19 @@ class AsyncBlockDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Changes a block device. Needs an administrator.
+        """Updates a block device. Requires an administrator.
 
         Args:
-            name: A new name.
+            name: The new name of the block device.
             model: The disk's model.
             serial: The disk's serial number.
-            id_path: A lasting path under `/dev`.
-            size: The size, in bytes.
-            block_size: The size of a block, in bytes.
-            numa_node: The number of the NUMA node.
-            uuid: The UUID, if it is virtual.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            id_path: A persistent device path, such as one under `/dev/disk/by-id`.
+            size: The size of the block device, in bytes.
+            block_size: The block size, in bytes.
+            numa_node: The index of the NUMA node that the block device is attached to.
+            uuid: The UUID of the block device. Only virtual devices have one.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -546,10 +552,10 @@ class AsyncBlockDevices(Handle):
 
     @checked
     async def delete(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a block device. Answers whether there was one. Needs an administrator.
+        """Deletes a block device. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -567,10 +573,11 @@ class AsyncBlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Adds a tag, by which allocations can ask for the device. Needs an administrator.
+        """Adds a tag to a block device. Storage constraints can match the tag during allocation. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -589,10 +596,10 @@ class AsyncBlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Removes a tag. Needs an administrator.
+        """Removes a tag from a block device. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -614,16 +621,16 @@ class AsyncBlockDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Puts a filesystem on the whole device. Needs the owner or an administrator.
+        """Formats the whole block device with a filesystem. Requires the owner or an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            label: The label.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the filesystem. Default: a generated UUID.
+            label: The filesystem label.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it has partitions or is a part of something.
+            `BadRequestError` if the device has partitions or belongs to another device, such as a RAID.
         """
         return await self._client.invoke("BlockDevices.format", {
             "system_id": self.system_id,
@@ -641,10 +648,11 @@ class AsyncBlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Removes the filesystem. A device without one is as asked already. Needs the owner or an administrator.
+        """Removes the filesystem from a block device. Has no effect if the device is not formatted. Requires the owner
+        or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -663,13 +671,13 @@ class AsyncBlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Mounts the filesystem at a path, perhaps with options of `mount`. Needs the owner or an administrator.
+        """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no filesystem, or something else is mounted there.
+            `BadRequestError` if there is no filesystem or the mount point is already in use.
         """
         return await self._client.invoke("BlockDevices.mount", {
             "system_id": self.system_id,
@@ -685,10 +693,10 @@ class AsyncBlockDevices(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
-        """Unmounts the filesystem. What is not mounted is as asked already. Needs the owner or an administrator.
+        """Unmounts the filesystem. Has no effect if it is not mounted. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.
@@ -700,10 +708,10 @@ class AsyncBlockDevices(Handle):
 
     @checked
     async def set_boot_disk(self, device: int | str | BlockDevice, *, timeout: float | timedelta | None = None) -> None:
-        """Lets the machine boot from this disk. Needs an administrator.
+        """Sets this disk as the machine's boot disk. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such block device.

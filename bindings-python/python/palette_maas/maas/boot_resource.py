@@ -12,78 +12,80 @@ from .._native import ANY, List, WaitProgress
 
 
 BootResourceType = Literal["Synced", "Uploaded"]
-"""Where an image came from.
+"""The origin of a boot image.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Synced`: A boot source.
-* `Uploaded`: A user.
+* `Synced`: Synced from a boot source.
+* `Uploaded`: Uploaded by a user.
 """
 
 
 class BootResource(Model):
-    """An image that machines are installed with."""
+    """A boot resource: an OS image that MAAS can deploy."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the image."""
         return self._get("id")
 
     @property
     def kind(self) -> BootResourceType:
-        """Where it came from."""
+        """Whether the image was synced from a boot source or uploaded."""
         return self._get("kind")
 
     @property
     def name(self) -> str:
-        """The name: operating system and release (`ubuntu/jammy`), or that of an uploaded image without `custom/`."""
+        """The image name as OS and release, such as `ubuntu/jammy`. Uploaded images are listed without the `custom/`
+        prefix.
+        """
         return self._get("name")
 
     @property
     def architecture(self) -> str:
-        """The architecture with the kind of hardware, e.g. `amd64/ga-22.04`."""
+        """The architecture and subarchitecture, such as `amd64/ga-22.04`."""
         return self._get("architecture")
 
     @property
     def title(self) -> str:
-        """The title."""
+        """The display title of the image."""
         return self._get("title")
 
     @property
     def subarches(self) -> str:
-        """The kinds of hardware that it supports, separated by commas."""
+        """The subarchitectures that the image supports, separated by commas."""
         return self._get("subarches")
 
     @property
     def platform(self) -> str | None:
-        """The platform."""
+        """The hardware platform that the image is built for."""
         return self._get("platform")
 
     @property
     def supported_platforms(self) -> str | None:
-        """The platforms that it supports, separated by commas."""
+        """The hardware platforms that the image supports, separated by commas."""
         return self._get("supported_platforms")
 
     @property
     def base_image(self) -> str | None:
-        """The image whose kernel an uploaded one uses."""
+        """For an uploaded image, the base image that provides its kernel."""
         return self._get("base_image")
 
     @property
     def last_deployed(self) -> datetime | None:
-        """When it was last used."""
+        """When the image was last deployed."""
         return self._get("last_deployed")
 
     @property
     def sets(self) -> dict[str, BootResourceSet]:
-        """Its versions; not in lists."""
+        """The versions of the image. Not included in list results."""
         return self._get("sets")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the image."""
         return self._get("resource_uri")
 
     @other_name
@@ -93,64 +95,64 @@ class BootResource(Model):
 
 
 class BootResourceFile(Model):
-    """A file of an image."""
+    """A file that is part of a boot image."""
 
     __slots__ = ()
 
     @property
     def filename(self) -> str:
-        """The name."""
+        """The file name."""
         return self._get("filename")
 
     @property
     def filetype(self) -> str:
-        """What it is, e.g. `squashfs`, `boot-kernel`, `root-tgz`."""
+        """The file type, such as `squashfs`, `boot-kernel` or `root-tgz`."""
         return self._get("filetype")
 
     @property
     def sha256(self) -> str:
-        """The SHA-256 of its content, in hexadecimal digits."""
+        """The SHA-256 checksum of the file, in hexadecimal."""
         return self._get("sha256")
 
     @property
     def filename_on_disk(self) -> str | None:
-        """The name under which the server keeps it."""
+        """The name under which MAAS stores the file on disk."""
         return self._get("filename_on_disk")
 
     @property
     def size(self) -> int:
-        """The size, in bytes."""
+        """The size of the file, in bytes."""
         return self._get("size")
 
     @property
     def complete(self) -> bool:
-        """Whether all of it is there."""
+        """Whether MAAS has received the whole file."""
         return self._get("complete")
 
     @property
     def progress(self) -> float | None:
-        """How much of it is there, in percent; `None` if all of it is."""
+        """The transfer progress, in percent. `None` once the file is complete."""
         return self._get("progress")
 
     @property
     def upload_uri(self) -> str | None:
-        """Where its next part goes; `None` if all of it is there."""
+        """The URI to upload the next chunk to. `None` once the file is complete."""
         return self._get("upload_uri")
 
 
 class BootResourceSet(Model):
-    """A version of an image."""
+    """One version of a boot image, with its files."""
 
     __slots__ = ()
 
     @property
     def version(self) -> str:
-        """The version: the day on which it came."""
+        """The version of the image, which is a date."""
         return self._get("version")
 
     @property
     def label(self) -> str:
-        """The label, e.g. `stable`."""
+        """The label of this image version, such as `stable`."""
         return self._get("label")
 
     @property
@@ -160,22 +162,22 @@ class BootResourceSet(Model):
 
     @property
     def complete(self) -> bool:
-        """Whether all of it is there."""
+        """Whether MAAS has received all files of this image version."""
         return self._get("complete")
 
     @property
     def progress(self) -> float | None:
-        """How much of it is there, in percent; `None` if all of it is."""
+        """The transfer progress, in percent. `None` once all files are complete."""
         return self._get("progress")
 
     @property
     def files(self) -> dict[str, BootResourceFile]:
-        """The files, by name."""
+        """The files of this image version, keyed by name."""
         return self._get("files")
 
 
 class BootResources(Calls):
-    """Images that machines are installed with."""
+    """Manages boot resources, the OS images that MAAS deploys."""
 
     __slots__ = ()
 
@@ -187,21 +189,21 @@ class BootResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[BootResource]:
-        """The images that the filter lets through.
+        """Lists the images that match the filter.
 
         Args:
-            kind: `synced` or `uploaded`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only images of this type: `synced` or `uploaded`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BootResources.list", {"kind": kind, "extra": extra}, timeout)
 
     @checked
     def get(self, boot_resource: int | BootResource, *, timeout: float | timedelta | None = None) -> BootResource:
-        """One image with its files.
+        """Gets a boot image, including its files.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot resource.
@@ -223,22 +225,22 @@ class BootResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
-        """Adds an image of the user's own, e.g. `custom/golden`. Needs an administrator.
+        """Creates a custom image, such as `custom/golden`. Requires an administrator.
 
         Args:
-            title: The title.
-            filetype: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or
-                `ddraw`.
-            base_image: The image whose kernel it uses, e.g. `ubuntu/jammy`.
-            sha256: The SHA-256 of the content, in hexadecimal digits.
-            size: The size of the content, in bytes.
-            content: The content itself, if it has at most 10 MiB. Else it is sent in parts, as `upload` does. Only
-                versions up to 3.7 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            title: The display title of the image.
+            filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
+                `ddgz`, `ddxz` or `ddraw`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            sha256: The SHA-256 checksum of the image, in hexadecimal.
+            size: The size of the image, in bytes.
+            content: The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to
+                version 3.7.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names the refused fields.
+            `BadRequestError` if a field is invalid. The error names the field.
         """
         return self._client.invoke("BootResources.create", {
             "name": name,
@@ -261,14 +263,14 @@ class BootResources(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Appends a part of at most 10 MiB to a file of an image. Parts carry no place: each is sent once, in order.
-        Needs an administrator.
+        """Appends a chunk of at most 10 MiB to an image file. Chunks have no offset, so send each chunk exactly once
+        and in order. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the file is complete, or its hash is another one.
+            `BadRequestError` if the file is already complete or its checksum does not match.
         """
         self._client.invoke("BootResources.upload_part", {
             "boot_resource": boot_resource,
@@ -278,10 +280,10 @@ class BootResources(Calls):
 
     @checked
     def delete(self, boot_resource: int | BootResource, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes an image. Answers whether there was one. Needs an administrator.
+        """Deletes an image. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot resource.
@@ -290,28 +292,28 @@ class BootResources(Calls):
 
     @checked
     def start_import(self, *, timeout: float | timedelta | None = None) -> None:
-        """Begins to get images from the boot sources. Needs an administrator.
+        """Starts importing images from the boot sources. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("BootResources.start_import", {}, timeout)
 
     @checked
     def stop_import(self, *, timeout: float | timedelta | None = None) -> None:
-        """Stops the import of images. Needs an administrator.
+        """Stops the image import that is in progress. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("BootResources.stop_import", {}, timeout)
 
     @checked
     def is_importing(self, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether images are being imported.
+        """Checks whether an image import is in progress.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BootResources.is_importing", {}, timeout)
 
@@ -328,20 +330,22 @@ class BootResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
-        """Uploads an image from a file, e.g. `custom/golden` for `amd64/generic`. An upload that was broken off is gone
-        on with; an image that is there already with this content is answered as it is. Needs an administrator.
+        """Uploads a custom image from a file. Requires admin permissions.
+
+        For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
+        resumed. If MAAS already has the image with the same content, that image is returned unchanged.
 
         Args:
-            title: The title.
-            filetype: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or
-                `ddraw`.
-            base_image: The image whose kernel it uses, e.g. `ubuntu/jammy`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            title: The display title of the image.
+            filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
+                `ddgz`, `ddxz` or `ddraw`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` if the file cannot be read, `BadRequestError` if the server refuses name, architecture
-                or type.
+            `InvalidInputError` if the file cannot be read. `BadRequestError` if MAAS rejects the name, architecture or
+                file type.
         """
         return self._client.invoke("BootResources.upload", {
             "name": name,
@@ -362,16 +366,17 @@ class BootResources(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the import of images has ended.
+        """Waits until the image import has finished.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `TimeoutError`, `CancelledError`.
+            `TimeoutError` if the wait times out. `CancelledError` if it is cancelled.
         """
         self._client.invoke("BootResources.wait_imported", {
             "timeout": timeout,
@@ -381,7 +386,7 @@ class BootResources(Calls):
 
 
 class AsyncBootResources(Calls):
-    """Images that machines are installed with."""
+    """Manages boot resources, the OS images that MAAS deploys."""
 
     __slots__ = ()
 
@@ -393,21 +398,21 @@ class AsyncBootResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[BootResource]:
-        """The images that the filter lets through.
+        """Lists the images that match the filter.
 
         Args:
-            kind: `synced` or `uploaded`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only images of this type: `synced` or `uploaded`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BootResources.list", {"kind": kind, "extra": extra}, timeout)
 
     @checked
     async def get(self, boot_resource: int | BootResource, *, timeout: float | timedelta | None = None) -> BootResource:
-        """One image with its files.
+        """Gets a boot image, including its files.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot resource.
@@ -429,22 +434,22 @@ class AsyncBootResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
-        """Adds an image of the user's own, e.g. `custom/golden`. Needs an administrator.
+        """Creates a custom image, such as `custom/golden`. Requires an administrator.
 
         Args:
-            title: The title.
-            filetype: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or
-                `ddraw`.
-            base_image: The image whose kernel it uses, e.g. `ubuntu/jammy`.
-            sha256: The SHA-256 of the content, in hexadecimal digits.
-            size: The size of the content, in bytes.
-            content: The content itself, if it has at most 10 MiB. Else it is sent in parts, as `upload` does. Only
-                versions up to 3.7 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            title: The display title of the image.
+            filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
+                `ddgz`, `ddxz` or `ddraw`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            sha256: The SHA-256 checksum of the image, in hexadecimal.
+            size: The size of the image, in bytes.
+            content: The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to
+                version 3.7.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names the refused fields.
+            `BadRequestError` if a field is invalid. The error names the field.
         """
         return await self._client.invoke("BootResources.create", {
             "name": name,
@@ -467,14 +472,14 @@ class AsyncBootResources(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Appends a part of at most 10 MiB to a file of an image. Parts carry no place: each is sent once, in order.
-        Needs an administrator.
+        """Appends a chunk of at most 10 MiB to an image file. Chunks have no offset, so send each chunk exactly once
+        and in order. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the file is complete, or its hash is another one.
+            `BadRequestError` if the file is already complete or its checksum does not match.
         """
         await self._client.invoke("BootResources.upload_part", {
             "boot_resource": boot_resource,
@@ -484,10 +489,10 @@ class AsyncBootResources(Calls):
 
     @checked
     async def delete(self, boot_resource: int | BootResource, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes an image. Answers whether there was one. Needs an administrator.
+        """Deletes an image. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot resource.
@@ -496,28 +501,28 @@ class AsyncBootResources(Calls):
 
     @checked
     async def start_import(self, *, timeout: float | timedelta | None = None) -> None:
-        """Begins to get images from the boot sources. Needs an administrator.
+        """Starts importing images from the boot sources. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("BootResources.start_import", {}, timeout)
 
     @checked
     async def stop_import(self, *, timeout: float | timedelta | None = None) -> None:
-        """Stops the import of images. Needs an administrator.
+        """Stops the image import that is in progress. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("BootResources.stop_import", {}, timeout)
 
     @checked
     async def is_importing(self, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether images are being imported.
+        """Checks whether an image import is in progress.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BootResources.is_importing", {}, timeout)
 
@@ -534,20 +539,22 @@ class AsyncBootResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
-        """Uploads an image from a file, e.g. `custom/golden` for `amd64/generic`. An upload that was broken off is gone
-        on with; an image that is there already with this content is answered as it is. Needs an administrator.
+        """Uploads a custom image from a file. Requires admin permissions.
+
+        For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
+        resumed. If MAAS already has the image with the same content, that image is returned unchanged.
 
         Args:
-            title: The title.
-            filetype: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`, `ddgz`, `ddxz` or
-                `ddraw`.
-            base_image: The image whose kernel it uses, e.g. `ubuntu/jammy`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            title: The display title of the image.
+            filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
+                `ddgz`, `ddxz` or `ddraw`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` if the file cannot be read, `BadRequestError` if the server refuses name, architecture
-                or type.
+            `InvalidInputError` if the file cannot be read. `BadRequestError` if MAAS rejects the name, architecture or
+                file type.
         """
         return await self._client.invoke("BootResources.upload", {
             "name": name,
@@ -568,17 +575,18 @@ class AsyncBootResources(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the import of images has ended.
+        """Waits until the image import has finished.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `TimeoutError`, `CancelledError`.
+            `TimeoutError` if the wait times out. `CancelledError` if it is cancelled.
         """
         await self._client.invoke("BootResources.wait_imported", {
             "timeout": timeout,

@@ -12,114 +12,114 @@ from .._native import List
 
 
 class BootSource(Model):
-    """An address from which MAAS gets images."""
+    """A boot source: a mirror that MAAS imports OS images from."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the boot source."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name; empty before MAAS 3.8."""
+        """The name of the boot source. Empty before MAAS 3.8."""
         return self._get("name")
 
     @property
     def url(self) -> str:
-        """The address."""
+        """The URL of the image mirror."""
         return self._get("url")
 
     @property
     def priority(self) -> int | None:
-        """Which source is asked first; none before MAAS 3.8."""
+        """The priority that decides which boot source MAAS tries first. Not set before MAAS 3.8."""
         return self._get("priority")
 
     @property
     def enabled(self) -> bool | None:
-        """Whether images are got from it; nothing is said before MAAS 3.8."""
+        """Whether MAAS imports images from this source. Not set before MAAS 3.8."""
         return self._get("enabled")
 
     @property
     def keyring_filename(self) -> str:
-        """The file on the region controller with the key that signs the images."""
+        """The path, on the region controller, of the GPG keyring that verifies the images."""
         return self._get("keyring_filename")
 
     @property
     def keyring_data(self) -> str:
-        """That key itself, in base64."""
+        """The GPG keyring that verifies the images, base64-encoded."""
         return self._get("keyring_data")
 
     @property
     def skip_keyring_verification(self) -> bool | None:
-        """Whether images are taken unsigned; nothing is said before MAAS 3.8."""
+        """Whether MAAS skips verifying image signatures. Not set before MAAS 3.8."""
         return self._get("skip_keyring_verification")
 
     @property
     def created(self) -> datetime | None:
-        """When it was added."""
+        """When the boot source was created."""
         return self._get("created")
 
     @property
     def updated(self) -> datetime | None:
-        """When it last changed."""
+        """When the boot source was last modified."""
         return self._get("updated")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the boot source."""
         return self._get("resource_uri")
 
 
 class BootSourceSelection(Model):
-    """Images that MAAS gets from a source."""
+    """A selection of images that MAAS imports from a boot source."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the selection."""
         return self._get("id")
 
     @property
     def boot_source_id(self) -> int:
-        """The source's number."""
+        """The ID of the boot source."""
         return self._get("boot_source_id")
 
     @property
     def os(self) -> str:
-        """The operating system, e.g. `ubuntu`."""
+        """The operating system, such as `ubuntu`."""
         return self._get("os")
 
     @property
     def release(self) -> str:
-        """The release, e.g. `jammy`."""
+        """The OS release, such as `jammy`."""
         return self._get("release")
 
     @property
     def arches(self) -> list[str]:
-        """The architectures, e.g. `amd64`; `*` for all."""
+        """The architectures to import, such as `amd64`. `*` means all."""
         return self._get("arches")
 
     @property
     def subarches(self) -> list[str]:
-        """The kinds of hardware, e.g. `ga-22.04`; `*` for all."""
+        """The subarchitectures to import, such as `ga-22.04`. `*` means all."""
         return self._get("subarches")
 
     @property
     def labels(self) -> list[str]:
-        """The labels, e.g. `stable`; `*` for all."""
+        """The image labels to import, such as `stable`. `*` means all."""
         return self._get("labels")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the selection."""
         return self._get("resource_uri")
 
 
 class BootSourceSelections(Handle):
-    """Which images MAAS gets from a source."""
+    """Manages which images MAAS imports from a boot source."""
 
     __slots__ = ()
 
@@ -127,15 +127,15 @@ class BootSourceSelections(Handle):
 
     @property
     def boot_source(self) -> str:
-        """The key of the `BootSource`."""
+        """The identifier of the `BootSource`."""
         return self._keys["boot_source"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[BootSourceSelection]:
-        """All selections of the source. Needs an administrator.
+        """Lists the image selections of the boot source. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -149,10 +149,10 @@ class BootSourceSelections(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """One selection. Needs an administrator.
+        """Gets a selection. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -174,19 +174,19 @@ class BootSourceSelections(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Selects images; `boot_resources().start_import()` gets them. Needs an administrator.
+        """Selects images to import. Call `boot_resources().start_import()` to download them. Requires an administrator.
 
         Args:
-            os: The operating system, e.g. `ubuntu`.
-            release: The release, e.g. `jammy`.
-            arches: The architectures. Default: all.
-            subarches: The kinds of hardware. Default: all.
-            labels: The labels. Default: all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            os: The operating system, such as `ubuntu`.
+            release: The OS release, such as `jammy`.
+            arches: The architectures to import. Default: all.
+            subarches: The subarchitectures to import. Default: all.
+            labels: The image labels to import. Default: all.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the source does not have them.
+            `BadRequestError` if the boot source does not offer these images.
         """
         return self._client.invoke("BootSourceSelections.create", {
             "boot_source": self.boot_source,
@@ -211,16 +211,16 @@ class BootSourceSelections(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Changes a selection. Needs an administrator.
+        """Updates a selection. Requires an administrator.
 
         Args:
-            os: The operating system, e.g. `ubuntu`.
-            release: The release, e.g. `jammy`.
-            arches: The architectures. Default: all.
-            subarches: The kinds of hardware. Default: all.
-            labels: The labels. Default: all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            os: The operating system, such as `ubuntu`.
+            release: The OS release, such as `jammy`.
+            arches: The architectures to import. Default: all.
+            subarches: The subarchitectures to import. Default: all.
+            labels: The image labels to import. Default: all.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -238,11 +238,11 @@ class BootSourceSelections(Handle):
 
     @checked
     def delete(self, selection: int | BootSourceSelection, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a selection; its images go with the next import. Answers whether there was one. Needs an
+        """Deletes a selection. The next import removes its images. Returns whether the selection existed. Requires an
         administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -254,7 +254,7 @@ class BootSourceSelections(Handle):
 
 
 class AsyncBootSourceSelections(Handle):
-    """Which images MAAS gets from a source."""
+    """Manages which images MAAS imports from a boot source."""
 
     __slots__ = ()
 
@@ -262,15 +262,15 @@ class AsyncBootSourceSelections(Handle):
 
     @property
     def boot_source(self) -> str:
-        """The key of the `BootSource`."""
+        """The identifier of the `BootSource`."""
         return self._keys["boot_source"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[BootSourceSelection]:
-        """All selections of the source. Needs an administrator.
+        """Lists the image selections of the boot source. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -284,10 +284,10 @@ class AsyncBootSourceSelections(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """One selection. Needs an administrator.
+        """Gets a selection. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -309,19 +309,19 @@ class AsyncBootSourceSelections(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Selects images; `boot_resources().start_import()` gets them. Needs an administrator.
+        """Selects images to import. Call `boot_resources().start_import()` to download them. Requires an administrator.
 
         Args:
-            os: The operating system, e.g. `ubuntu`.
-            release: The release, e.g. `jammy`.
-            arches: The architectures. Default: all.
-            subarches: The kinds of hardware. Default: all.
-            labels: The labels. Default: all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            os: The operating system, such as `ubuntu`.
+            release: The OS release, such as `jammy`.
+            arches: The architectures to import. Default: all.
+            subarches: The subarchitectures to import. Default: all.
+            labels: The image labels to import. Default: all.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the source does not have them.
+            `BadRequestError` if the boot source does not offer these images.
         """
         return await self._client.invoke("BootSourceSelections.create", {
             "boot_source": self.boot_source,
@@ -346,16 +346,16 @@ class AsyncBootSourceSelections(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Changes a selection. Needs an administrator.
+        """Updates a selection. Requires an administrator.
 
         Args:
-            os: The operating system, e.g. `ubuntu`.
-            release: The release, e.g. `jammy`.
-            arches: The architectures. Default: all.
-            subarches: The kinds of hardware. Default: all.
-            labels: The labels. Default: all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            os: The operating system, such as `ubuntu`.
+            release: The OS release, such as `jammy`.
+            arches: The architectures to import. Default: all.
+            subarches: The subarchitectures to import. Default: all.
+            labels: The image labels to import. Default: all.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -373,11 +373,11 @@ class AsyncBootSourceSelections(Handle):
 
     @checked
     async def delete(self, selection: int | BootSourceSelection, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a selection; its images go with the next import. Answers whether there was one. Needs an
+        """Deletes a selection. The next import removes its images. Returns whether the selection existed. Requires an
         administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source selection.
@@ -389,25 +389,25 @@ class AsyncBootSourceSelections(Handle):
 
 
 class BootSources(Calls):
-    """Where MAAS gets images."""
+    """Manages boot sources, the mirrors that MAAS imports images from."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[BootSource]:
-        """All sources. Needs an administrator.
+        """Lists all boot sources. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BootSources.list", {}, timeout)
 
     @checked
     def get(self, boot_source: int | BootSource, *, timeout: float | timedelta | None = None) -> BootSource:
-        """One source. Needs an administrator.
+        """Gets a boot source. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source.
@@ -428,17 +428,17 @@ class BootSources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSource:
-        """Adds a source. Needs an administrator.
+        """Adds a source. Requires an administrator.
 
         Args:
-            keyring_filename: The file on the region controller.
-            keyring_data: The key itself.
-            name: The name. Needs version 3.8 or newer.
-            priority: Which source is asked first. Needs version 3.8 or newer.
-            enabled: Whether images are got from it. Needs version 3.8 or newer.
-            skip_keyring_verification: Whether images are taken unsigned. Needs version 3.8 or newer.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            keyring_filename: The path, on the region controller, of the GPG keyring that verifies the images.
+            keyring_data: The contents of the GPG keyring that verifies the images.
+            name: The name of the boot source. Requires version 3.8 or later.
+            priority: The priority that decides which boot source MAAS tries first. Requires version 3.8 or later.
+            enabled: Whether MAAS imports images from this source. Requires version 3.8 or later.
+            skip_keyring_verification: Whether to skip verifying image signatures. Requires version 3.8 or later.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BootSources.create", {
             "url": url,
@@ -466,22 +466,22 @@ class BootSources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSource:
-        """Changes a source. Needs an administrator.
+        """Updates a boot source. Requires admin permissions.
 
         Args:
-            url: The address.
-            keyring_filename: The file on the region controller with the key that signs the images.
-            keyring_data: That key itself.
-            name: The name. Needs version 3.8 or newer.
-            priority: Which source is asked first. Needs version 3.8 or newer.
-            enabled: Whether images are got from it. Needs version 3.8 or newer.
-            skip_keyring_verification: Whether images are taken unsigned. Needs version 3.8 or newer.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            url: The URL of the image mirror.
+            keyring_filename: The path, on the region controller, of the GPG keyring that verifies the images.
+            keyring_data: The contents of the GPG keyring that verifies the images.
+            name: The name of the boot source. Requires version 3.8 or later.
+            priority: The priority that decides which boot source MAAS tries first. Requires version 3.8 or later.
+            enabled: Whether MAAS imports images from this source. Requires version 3.8 or later.
+            skip_keyring_verification: Whether to skip verifying image signatures. Requires version 3.8 or later.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such source, `ServerError` for a file in the place of a key that MAAS has
-                itself: add the source anew.
+            `NotFoundError` if the boot source does not exist. `ServerError` if you set a keyring file on a source that
+                has stored keyring data; recreate the source instead.
         """
         return self._client.invoke("BootSources.update", {
             "boot_source": boot_source,
@@ -497,10 +497,10 @@ class BootSources(Calls):
 
     @checked
     def delete(self, boot_source: int | BootSource, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a source. Answers whether there was one. Needs an administrator.
+        """Deletes a boot source. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source.
@@ -509,25 +509,25 @@ class BootSources(Calls):
 
 
 class AsyncBootSources(Calls):
-    """Where MAAS gets images."""
+    """Manages boot sources, the mirrors that MAAS imports images from."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[BootSource]:
-        """All sources. Needs an administrator.
+        """Lists all boot sources. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BootSources.list", {}, timeout)
 
     @checked
     async def get(self, boot_source: int | BootSource, *, timeout: float | timedelta | None = None) -> BootSource:
-        """One source. Needs an administrator.
+        """Gets a boot source. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source.
@@ -548,17 +548,17 @@ class AsyncBootSources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSource:
-        """Adds a source. Needs an administrator.
+        """Adds a source. Requires an administrator.
 
         Args:
-            keyring_filename: The file on the region controller.
-            keyring_data: The key itself.
-            name: The name. Needs version 3.8 or newer.
-            priority: Which source is asked first. Needs version 3.8 or newer.
-            enabled: Whether images are got from it. Needs version 3.8 or newer.
-            skip_keyring_verification: Whether images are taken unsigned. Needs version 3.8 or newer.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            keyring_filename: The path, on the region controller, of the GPG keyring that verifies the images.
+            keyring_data: The contents of the GPG keyring that verifies the images.
+            name: The name of the boot source. Requires version 3.8 or later.
+            priority: The priority that decides which boot source MAAS tries first. Requires version 3.8 or later.
+            enabled: Whether MAAS imports images from this source. Requires version 3.8 or later.
+            skip_keyring_verification: Whether to skip verifying image signatures. Requires version 3.8 or later.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BootSources.create", {
             "url": url,
@@ -586,22 +586,22 @@ class AsyncBootSources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSource:
-        """Changes a source. Needs an administrator.
+        """Updates a boot source. Requires admin permissions.
 
         Args:
-            url: The address.
-            keyring_filename: The file on the region controller with the key that signs the images.
-            keyring_data: That key itself.
-            name: The name. Needs version 3.8 or newer.
-            priority: Which source is asked first. Needs version 3.8 or newer.
-            enabled: Whether images are got from it. Needs version 3.8 or newer.
-            skip_keyring_verification: Whether images are taken unsigned. Needs version 3.8 or newer.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            url: The URL of the image mirror.
+            keyring_filename: The path, on the region controller, of the GPG keyring that verifies the images.
+            keyring_data: The contents of the GPG keyring that verifies the images.
+            name: The name of the boot source. Requires version 3.8 or later.
+            priority: The priority that decides which boot source MAAS tries first. Requires version 3.8 or later.
+            enabled: Whether MAAS imports images from this source. Requires version 3.8 or later.
+            skip_keyring_verification: Whether to skip verifying image signatures. Requires version 3.8 or later.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such source, `ServerError` for a file in the place of a key that MAAS has
-                itself: add the source anew.
+            `NotFoundError` if the boot source does not exist. `ServerError` if you set a keyring file on a source that
+                has stored keyring data; recreate the source instead.
         """
         return await self._client.invoke("BootSources.update", {
             "boot_source": boot_source,
@@ -617,10 +617,10 @@ class AsyncBootSources(Calls):
 
     @checked
     async def delete(self, boot_source: int | BootSource, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a source. Answers whether there was one. Needs an administrator.
+        """Deletes a boot source. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such boot source.

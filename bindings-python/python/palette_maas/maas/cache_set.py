@@ -13,43 +13,43 @@ from .._native import List
 
 
 class CacheSet(Model):
-    """The fast device of a bcache."""
+    """A cache set: the fast device that one or more bcaches use as their cache."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the cache set."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the cache set."""
         return self._get("name")
 
     @property
     def cache_device(self) -> maas.Partition | maas.BlockDevice | None:
-        """The device."""
+        """The block device or partition that holds the cache."""
         return self._get("cache_device")
 
     @property
     def incomplete(self) -> bool | None:
-        """Whether more fields exist than are shown."""
+        """Whether MAAS returned only some of this object's fields."""
         return self._get("incomplete")
 
     @property
     def resource_uri(self) -> str | None:
-        """Its path on the server."""
+        """The API path of the cache set."""
         return self._get("resource_uri")
 
 
 class CacheSets(Handle):
-    """The fast devices of a node's bcaches. They can be changed while the machine is Ready or Allocated."""
+    """Manages the bcache cache sets of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -57,15 +57,15 @@ class CacheSets(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[CacheSet]:
-        """All cache sets of the node.
+        """Lists all cache sets of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cache set.
@@ -74,10 +74,10 @@ class CacheSets(Handle):
 
     @checked
     def get(self, cache_set: int | CacheSet, *, timeout: float | timedelta | None = None) -> CacheSet:
-        """One cache set.
+        """Gets a cache set.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cache set.
@@ -93,16 +93,16 @@ class CacheSets(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> CacheSet:
-        """Makes a cache set of a fast device. Needs an administrator.
+        """Creates a cache set on a block device or partition. Requires an administrator.
 
         Args:
-            cache_device: The number of a whole device.
-            cache_partition: The number of a partition.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cache_device: The ID of the block device to use as the cache.
+            cache_partition: The ID of the partition to use as the cache.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is none, or it is in use.
+            `BadRequestError` if the device is missing or already in use.
         """
         return self._client.invoke("CacheSets.create", {
             "system_id": self.system_id,
@@ -121,13 +121,13 @@ class CacheSets(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> CacheSet:
-        """Takes another device. Needs an administrator.
+        """Changes the device that a cache set uses. Requires an administrator.
 
         Args:
-            cache_device: The number of a whole device.
-            cache_partition: The number of a partition.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cache_device: The ID of the block device to use as the cache.
+            cache_partition: The ID of the partition to use as the cache.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cache set.
@@ -142,10 +142,10 @@ class CacheSets(Handle):
 
     @checked
     def delete(self, cache_set: int | CacheSet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a cache set. Answers whether there was one. Needs an administrator.
+        """Deletes a cache set. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if a bcache uses it.
@@ -154,7 +154,7 @@ class CacheSets(Handle):
 
 
 class AsyncCacheSets(Handle):
-    """The fast devices of a node's bcaches. They can be changed while the machine is Ready or Allocated."""
+    """Manages the bcache cache sets of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -162,15 +162,15 @@ class AsyncCacheSets(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[CacheSet]:
-        """All cache sets of the node.
+        """Lists all cache sets of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cache set.
@@ -179,10 +179,10 @@ class AsyncCacheSets(Handle):
 
     @checked
     async def get(self, cache_set: int | CacheSet, *, timeout: float | timedelta | None = None) -> CacheSet:
-        """One cache set.
+        """Gets a cache set.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cache set.
@@ -201,16 +201,16 @@ class AsyncCacheSets(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> CacheSet:
-        """Makes a cache set of a fast device. Needs an administrator.
+        """Creates a cache set on a block device or partition. Requires an administrator.
 
         Args:
-            cache_device: The number of a whole device.
-            cache_partition: The number of a partition.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cache_device: The ID of the block device to use as the cache.
+            cache_partition: The ID of the partition to use as the cache.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is none, or it is in use.
+            `BadRequestError` if the device is missing or already in use.
         """
         return await self._client.invoke("CacheSets.create", {
             "system_id": self.system_id,
@@ -229,13 +229,13 @@ class AsyncCacheSets(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> CacheSet:
-        """Takes another device. Needs an administrator.
+        """Changes the device that a cache set uses. Requires an administrator.
 
         Args:
-            cache_device: The number of a whole device.
-            cache_partition: The number of a partition.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cache_device: The ID of the block device to use as the cache.
+            cache_partition: The ID of the partition to use as the cache.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cache set.
@@ -250,10 +250,10 @@ class AsyncCacheSets(Handle):
 
     @checked
     async def delete(self, cache_set: int | CacheSet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a cache set. Answers whether there was one. Needs an administrator.
+        """Deletes a cache set. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if a bcache uses it.

@@ -14,13 +14,25 @@ from . import _by_hand
 
 
 class Client(_by_hand.Blocking):
-    """A client of one MAAS server: its URL, such as `http://10.11.12.13:5240/MAAS`, and an API key, `consumer:token:secret`. Its calls block."""
+    """A client for MAAS. It takes a URL, such as `http://10.11.12.13:5240/MAAS`, and an API key of the form `consumer:token:secret`. Its methods are blocking.
+
+    Collections such as `client.machines` list and create objects. Handles such as `client.machine("node02")` act on one
+    object. `call()` sends a raw request to any endpoint. Use `AsyncClient` for asyncio.
+
+    ```python
+    from palette_maas import maas
+
+    with maas.Client.from_env() as client:  # Reads MAAS_URL and MAAS_API_KEY.
+        for machine in client.machines.list(status="Ready"):
+            print(machine.hostname, machine.cpu_count)
+    ```
+    """
 
     @decisive("url", "api_key", unless="url")
     def __init__(
         self,
         url: str | None = None,
-        api_key: str | None = None,
+        api_key: str | Secret[str] | None = None,
         *,
         timeout: float | timedelta | None = None,
         connect_timeout: float | timedelta | None = None,
@@ -38,30 +50,31 @@ class Client(_by_hand.Blocking):
         danger_accept_any_certificate: bool | None = None,
         clock: Clock | None = None,
     ) -> None:
-        """Nothing is sent yet. Without a URL and a key it is the client of `from_env`.
+        """Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.
 
         Args:
-            timeout: The longest time for one attempt, from sending to the last byte. Default 2 minutes. A list may take
-                six times as long in all, with no longer silence than this; default 5 minutes of silence.
-            connect_timeout: The longest time to connect. Default 10 seconds.
-            max_attempts: The most attempts of one call, the first included. Default 4.
-            max_in_flight: How many requests are under way at most. Default 8.
-            application: The application in the User-Agent, e.g. `provisioner/1.2`.
-            headers: Headers on every request, e.g. for tracing.
-            proxy: Goes through this proxy instead of what `HTTP_PROXY` and its kin say. Loopback never goes through
-                one.
-            no_proxy: Goes through no proxy.
-            ca_file: Trusts the authorities in this PEM file, beside the usual ones.
-            ca_pem: Trusts the authorities in this PEM text, beside the usual ones.
-            only_these_ca: Trusts only the authorities given here, not the usual ones.
-            client_identity_pem: Presents this certificate and private key, both in one PEM text.
-            server_name: Expects this name in the server's certificate instead of the URL's host.
-            danger_accept_any_certificate: Accepts any certificate from anybody: whoever sits on the path reads the API
-                key.
-            clock: The clock of waiters, for simulated servers.
+            timeout: Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes.
+                For a list, this is the maximum time without receiving data (default: 5 minutes), and the whole list can
+                take six times as long.
+            connect_timeout: Timeout for establishing a connection. Default: 10 seconds.
+            max_attempts: Maximum number of attempts for one call, including the first. Default: 4.
+            max_in_flight: Maximum number of concurrent requests. Default: 8.
+            application: The application name to add to the `User-Agent` header, such as `provisioner/1.2`.
+            headers: Extra headers to send with every request, for example for tracing.
+            proxy: The URL of the proxy to use, instead of `HTTP_PROXY` and related variables. Loopback requests bypass
+                the proxy.
+            no_proxy: Do not use a proxy, even if the environment configures one.
+            ca_file: Path of a PEM file with CA certificates to trust, in addition to the default CAs.
+            ca_pem: CA certificates to trust, as PEM text, in addition to the default CAs.
+            only_these_ca: Trust only the CAs in `ca_file` and `ca_pem`, not the default CAs.
+            client_identity_pem: The client certificate and its private key for mutual TLS, in one PEM text.
+            server_name: The name to verify in the server's certificate, instead of the host in the URL.
+            danger_accept_any_certificate: Disable certificate verification. Anyone who can intercept the connection can
+                then read the API key.
+            clock: The clock that waits and timeouts use. Pass the simulator's clock in tests.
 
         Raises:
-            `InvalidInputError` names what is malformed.
+            `InvalidInputError` if an argument is malformed.
         """
         super().__init__(_native.Client.maas(None if url is None and api_key is None else (url, api_key), {
             "timeout": timeout,
@@ -101,7 +114,7 @@ class Client(_by_hand.Blocking):
         danger_accept_any_certificate: bool | None = None,
         clock: Clock | None = None,
     ) -> Self:
-        """The client that `MAAS_URL` and `MAAS_API_KEY` describe. The arguments are those of the class."""
+        """Creates a client from the environment variables `MAAS_URL` and `MAAS_API_KEY`. The keyword arguments are the same as the constructor's."""
         return cls._of(_native.Client.maas(None, {
             "timeout": timeout,
             "connect_timeout": connect_timeout,
@@ -128,44 +141,47 @@ class Client(_by_hand.Blocking):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[str]:
-        """Makes an API key for a user who has a name and a password: `consumer:token:secret`. `name` is what the key is
-        called in the user's preferences; one that is called so already is answered again.
+        """Logs in with a username and password, and returns an API key as `consumer:token:secret`.
+
+        `name` labels the key in the user's preferences. If a key with that name already exists, MAAS returns that
+        key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if they do not fit, `NotFoundError` if users log in through an identity provider.
+            `UnauthorizedError` if the username or password is wrong. `NotFoundError` if MAAS uses an external identity
+                provider.
         """
         return self._client.invoke("Client.log_in", {"username": username, "password": password, "name": name}, timeout)
 
     @checked
     def whoami(self, *, timeout: float | timedelta | None = None) -> maas.User:
-        """The user to whom the API key belongs.
+        """Gets the user that the API key belongs to.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if the server does not accept the key.
+            `UnauthorizedError` if MAAS rejects the API key.
         """
         return self._client.invoke("Client.whoami", {}, timeout)
 
     @checked
     def version(self, *, timeout: float | timedelta | None = None) -> maas.Version:
-        """The server's version. It is asked without credentials, so a wrong key does not matter.
+        """Gets the MAAS version. The request is anonymous, so it works even with an invalid API key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` or `RedirectedError` if no MAAS answers at this URL.
+            `NotFoundError` or `RedirectedError` if the URL does not point to a MAAS API.
         """
         return self._client.invoke("Client.version", {}, timeout)
 
     @property
     def api_keys(self) -> maas.ApiKeys:
-        """The user's own API keys."""
+        """Manages the current user's API keys."""
         return maas.ApiKeys(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -173,7 +189,7 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.Bcaches:
-        """The bcaches of a node. They can be changed while the machine is Ready or Allocated."""
+        """Manages the bcache devices of a node. The machine must be Ready or Allocated to change them."""
         return maas.Bcaches(self._client, system_id=system_id)
 
     @keyed(
@@ -194,24 +210,24 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.BlockDevices:
-        """The block devices of a node. One is named by its number or its name. They can be changed while the machine is Ready or
-        Allocated.
+        """Manages the block devices of a node. Identify a device by ID or name. The machine must be Ready or Allocated to
+        change its devices.
         """
         return maas.BlockDevices(self._client, system_id=system_id)
 
     @property
     def boot_resources(self) -> maas.BootResources:
-        """Images that machines are installed with."""
+        """Manages boot resources, the OS images that MAAS deploys."""
         return maas.BootResources(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
     def boot_source_selections(self, boot_source: int | maas.BootSource) -> maas.BootSourceSelections:
-        """Which images MAAS gets from a source."""
+        """Manages which images MAAS imports from a boot source."""
         return maas.BootSourceSelections(self._client, boot_source=boot_source)
 
     @property
     def boot_sources(self) -> maas.BootSources:
-        """Where MAAS gets images."""
+        """Manages boot sources, the mirrors that MAAS imports images from."""
         return maas.BootSources(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -219,69 +235,70 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.CacheSets:
-        """The fast devices of a node's bcaches. They can be changed while the machine is Ready or Allocated."""
+        """Manages the bcache cache sets of a node. The machine must be Ready or Allocated to change them."""
         return maas.CacheSets(self._client, system_id=system_id)
 
     @property
     def commissioning_scripts(self) -> maas.CommissioningScripts:
-        """Commissioning scripts as before MAAS 2.3; `Scripts` has replaced them."""
+        """Manages commissioning scripts through the legacy API from before MAAS 2.3. Use `Scripts` instead."""
         return maas.CommissioningScripts(self._client)
 
     @property
     def configuration(self) -> maas.Configuration:
-        """Settings of the whole region, such as `default_distro_series`, `ntp_servers`, `http_proxy` or
-        `enable_disk_erasing_on_release`. [MAAS's documentation](https://maas.io/docs/reference-configuration-options) has all names.
+        """Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy` and
+        `enable_disk_erasing_on_release`. [The MAAS documentation](https://maas.io/docs/reference-configuration-options)
+        lists all settings.
         """
         return maas.Configuration(self._client)
 
     @property
     def devices(self) -> maas.Devices:
-        """Devices: nodes that MAAS gives names and addresses, but does not install."""
+        """Manages devices, which get DNS names and IP addresses from MAAS but are not deployed by it."""
         return maas.Devices(self._client)
 
     @property
     def dhcp_snippets(self) -> maas.DhcpSnippets:
-        """Pieces of the DHCP server's configuration."""
+        """Manages DHCP snippets, which are custom fragments of `dhcpd.conf`."""
         return maas.DhcpSnippets(self._client)
 
     @property
     def discoveries(self) -> maas.Discoveries:
-        """What rack controllers saw on the network."""
+        """Manages network discovery, which records hosts that rack controllers observe."""
         return maas.Discoveries(self._client)
 
     @property
     def dns_records(self) -> maas.DnsRecords:
-        """Records in DNS that are no addresses."""
+        """Manages DNS records other than address records, such as CNAME, MX, SRV and TXT."""
         return maas.DnsRecords(self._client)
 
     @property
     def dns_resources(self) -> maas.DnsResources:
-        """Names in DNS and the addresses they lead to."""
+        """Manages DNS resources, which map DNS names to IP addresses."""
         return maas.DnsResources(self._client)
 
     @property
     def domains(self) -> maas.Domains:
-        """DNS domains. One is named by its number or its name."""
+        """Manages DNS domains. Identify a domain by ID or name."""
         return maas.Domains(self._client)
 
     @property
     def events(self) -> maas.Events:
-        """Events: what happened to machines."""
+        """Queries the MAAS event log."""
         return maas.Events(self._client)
 
     @property
     def fabrics(self) -> maas.Fabrics:
-        """Fabrics. One is named by its number or its name."""
+        """Manages fabrics. Identify a fabric by ID or name."""
         return maas.Fabrics(self._client)
 
     @property
     def files(self) -> maas.Files:
-        """The user's own files."""
+        """Manages the files that the current user has stored in MAAS."""
         return maas.Files(self._client)
 
     @property
     def groups(self) -> maas.Groups:
-        """Groups of users."""
+        """Manages user groups and their entitlements."""
         return maas.Groups(self._client)
 
     @keyed(
@@ -304,24 +321,26 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Device | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.Interfaces:
-        """The interfaces of a node. One is named by its number or its name. They can be changed while the machine is New, Ready,
-        Allocated, Broken or after a failed test: by administrators. Those of a device are its owner's, too.
+        """Manages the network interfaces of a node. Identify an interface by ID or name.
+
+        Admins can change a machine's interfaces while it is New, Ready, Allocated, Broken or Failed testing. The owner of a
+        device can also change that device's interfaces.
         """
         return maas.Interfaces(self._client, system_id=system_id)
 
     @property
     def ip_addresses(self) -> maas.IpAddresses:
-        """Addresses that users reserve, outside of machines."""
+        """Manages IP addresses that users reserve for use outside MAAS machines."""
         return maas.IpAddresses(self._client)
 
     @property
     def ip_ranges(self) -> maas.IpRanges:
-        """Ranges of addresses that are kept for something."""
+        """Manages reserved and dynamic IP ranges."""
         return maas.IpRanges(self._client)
 
     @property
     def license_keys(self) -> maas.LicenseKeys:
-        """Licence keys of operating systems."""
+        """Manages licence keys for operating systems such as Windows."""
         return maas.LicenseKeys(self._client)
 
     @keyed(
@@ -382,17 +401,24 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.MachineHandle:
-        """One machine, by its system id. Nothing is sent until one of its calls is made."""
+        """Operates on one machine, identified by system ID or hostname.
+
+        Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
+        Creating the handle does not send a request.
+        """
         return maas.MachineHandle(self._client, system_id=system_id)
 
     @property
     def machines(self) -> maas.Machines:
-        """Machines."""
+        """Lists, allocates, enlists and deploys machines.
+
+        These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
+        """
         return maas.Machines(self._client)
 
     @property
     def networks(self) -> maas.Networks:
-        """Networks: what subnets were called before MAAS 2.0. They can only be read."""
+        """Reads subnets through the legacy networks API from before MAAS 2.0. This API is read-only."""
         return maas.Networks(self._client)
 
     @keyed("list", "get", "delete")
@@ -400,32 +426,34 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Device | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.NodeDevices:
-        """What is plugged into a node. One is named by its number or its place (`1:0`, `0000:01:00.0`)."""
+        """Manages the PCI and USB devices of a node. Identify a device by ID or by bus address, such as `1:0` or
+        `0000:01:00.0`.
+        """
         return maas.NodeDevices(self._client, system_id=system_id)
 
     @property
     def node_results(self) -> maas.NodeResults:
-        """The results of scripts, as they were shown before MAAS 2.3; `ScriptResults` has replaced it."""
+        """Reads script results through the legacy API from before MAAS 2.3. Use `ScriptResults` instead."""
         return maas.NodeResults(self._client)
 
     @property
     def nodes(self) -> maas.Nodes:
-        """Nodes of any kind: machines, devices, controllers. What a kind does not have is empty."""
+        """Manages nodes of any type: machines, devices and controllers. Fields that do not apply to a node's type are empty."""
         return maas.Nodes(self._client)
 
     @property
     def notifications(self) -> maas.Notifications:
-        """Notifications in MAAS's web page."""
+        """Manages notifications in the MAAS web UI."""
         return maas.Notifications(self._client)
 
     @property
     def oidc_providers(self) -> maas.OidcProviders:
-        """Identity providers that speak OpenID Connect."""
+        """Manages OpenID Connect (OIDC) identity providers."""
         return maas.OidcProviders(self._client)
 
     @property
     def package_repositories(self) -> maas.PackageRepositories:
-        """Where machines get their packages."""
+        """Manages the APT repositories that machines install packages from."""
         return maas.PackageRepositories(self._client)
 
     @keyed("list", "get", "create", "delete", "add_tag", "remove_tag", "format", "unformat", "mount", "unmount")
@@ -434,12 +462,12 @@ class Client(_by_hand.Blocking):
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
         device: int | str | maas.BlockDevice,
     ) -> maas.Partitions:
-        """The partitions of a block device. They can be changed while the machine is Ready or Allocated."""
+        """Manages the partitions of a block device. The machine must be Ready or Allocated to change them."""
         return maas.Partitions(self._client, system_id=system_id, device=device)
 
     @property
     def rack_controllers(self) -> maas.RackControllers:
-        """Rack controllers, which serve machines with DHCP, images and power."""
+        """Manages rack controllers, which provide DHCP, boot images and power control for machines."""
         return maas.RackControllers(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -447,22 +475,22 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.Raids:
-        """The software RAIDs of a node. They can be changed while the machine is Ready or Allocated."""
+        """Manages the software RAIDs of a node. The machine must be Ready or Allocated to change them."""
         return maas.Raids(self._client, system_id=system_id)
 
     @property
     def region_controllers(self) -> maas.RegionControllers:
-        """Region controllers, which hold the database and answer the API."""
+        """Manages region controllers, which serve the MAAS API and maintain its database."""
         return maas.RegionControllers(self._client)
 
     @property
     def reserved_ips(self) -> maas.ReservedIps:
-        """Addresses that always go to the same card."""
+        """Manages reserved IPs (static DHCP leases for a MAC address)."""
         return maas.ReservedIps(self._client)
 
     @property
     def resource_pools(self) -> maas.ResourcePools:
-        """Resource pools."""
+        """Manages resource pools."""
         return maas.ResourcePools(self._client)
 
     @keyed("list", "get", "update", "delete", "download")
@@ -470,64 +498,64 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Device | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.ScriptResults:
-        """The results of the scripts of a machine. A result is named by its number, or `current-commissioning`, `current-testing` or
-        `current-installation`.
+        """Manages the script results of a node. Identify a script set by ID, or as `current-commissioning`, `current-testing`
+        or `current-installation`.
         """
         return maas.ScriptResults(self._client, system_id=system_id)
 
     @property
     def scripts(self) -> maas.Scripts:
-        """Scripts that run while machines are commissioned, tested or released."""
+        """Manages the scripts that run during commissioning, testing and release."""
         return maas.Scripts(self._client)
 
     @property
     def spaces(self) -> maas.Spaces:
-        """Spaces. One is named by its number or its name."""
+        """Manages network spaces. Identify a space by ID or name."""
         return maas.Spaces(self._client)
 
     @property
     def ssh_keys(self) -> maas.SshKeys:
-        """The user's own SSH keys."""
+        """Manages the current user's SSH keys."""
         return maas.SshKeys(self._client)
 
     @property
     def ssl_keys(self) -> maas.SslKeys:
-        """The user's own SSL keys."""
+        """Manages the current user's SSL keys."""
         return maas.SslKeys(self._client)
 
     @property
     def static_routes(self) -> maas.StaticRoutes:
-        """Routes that machines get beside the default one."""
+        """Manages static routes between subnets."""
         return maas.StaticRoutes(self._client)
 
     @property
     def subnets(self) -> maas.Subnets:
-        """Subnets. One is named by its number, its network (`10.10.0.0/24`), or `name:…`."""
+        """Manages subnets. Identify a subnet by ID, by CIDR such as `10.10.0.0/24`, or as `name:…`."""
         return maas.Subnets(self._client)
 
     @property
     def tags(self) -> maas.Tags:
-        """Tags, by which machines are found and allocated."""
+        """Manages the tags that are used to filter and allocate machines."""
         return maas.Tags(self._client)
 
     @property
     def users(self) -> maas.Users:
-        """Users."""
+        """Manages MAAS user accounts."""
         return maas.Users(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
     def vlans(self, fabric: int | str | maas.Fabric) -> maas.Vlans:
-        """The VLANs of a fabric, which is named by its number or its name. One is named by its tag on the wire or its name."""
+        """Manages the VLANs of a fabric. Identify the fabric by ID or name, and a VLAN by VID or name."""
         return maas.Vlans(self._client, fabric=fabric)
 
     @property
     def vm_clusters(self) -> maas.VmClusters:
-        """Clusters of LXD hosts. MAAS 4 has none any more."""
+        """Manages clusters of LXD hosts. Not available in MAAS 4."""
         return maas.VmClusters(self._client)
 
     @property
     def vm_hosts(self) -> maas.VmHosts:
-        """VM hosts: machines on which MAAS composes virtual ones. MAAS 4 has none any more."""
+        """Manages VM hosts, on which MAAS composes virtual machines. Not available in MAAS 4."""
         return maas.VmHosts(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -535,7 +563,7 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.VmfsDatastores:
-        """The VMFS datastores of a node, which has a VMFS storage layout."""
+        """Manages the VMFS datastores of a node. The node must use a VMFS storage layout."""
         return maas.VmfsDatastores(self._client, system_id=system_id)
 
     @keyed("list", "get", "create", "update", "delete", "create_logical_volume", "delete_logical_volume")
@@ -543,23 +571,23 @@ class Client(_by_hand.Blocking):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.VolumeGroups:
-        """The LVM volume groups of a node. They can be changed while the machine is Ready or Allocated."""
+        """Manages the LVM volume groups of a node. The machine must be Ready or Allocated to change them."""
         return maas.VolumeGroups(self._client, system_id=system_id)
 
     @property
     def zones(self) -> maas.Zones:
-        """Availability zones."""
+        """Manages availability zones."""
         return maas.Zones(self._client)
 
 
 class AsyncClient(_by_hand.Awaited):
-    """A client of one MAAS server: its URL, such as `http://10.11.12.13:5240/MAAS`, and an API key, `consumer:token:secret`. Its calls are coroutines."""
+    """A client for MAAS. It takes a URL, such as `http://10.11.12.13:5240/MAAS`, and an API key of the form `consumer:token:secret`. Its methods are coroutines."""
 
     @decisive("url", "api_key", unless="url")
     def __init__(
         self,
         url: str | None = None,
-        api_key: str | None = None,
+        api_key: str | Secret[str] | None = None,
         *,
         timeout: float | timedelta | None = None,
         connect_timeout: float | timedelta | None = None,
@@ -577,30 +605,31 @@ class AsyncClient(_by_hand.Awaited):
         danger_accept_any_certificate: bool | None = None,
         clock: Clock | None = None,
     ) -> None:
-        """Nothing is sent yet. Without a URL and a key it is the client of `from_env`.
+        """Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.
 
         Args:
-            timeout: The longest time for one attempt, from sending to the last byte. Default 2 minutes. A list may take
-                six times as long in all, with no longer silence than this; default 5 minutes of silence.
-            connect_timeout: The longest time to connect. Default 10 seconds.
-            max_attempts: The most attempts of one call, the first included. Default 4.
-            max_in_flight: How many requests are under way at most. Default 8.
-            application: The application in the User-Agent, e.g. `provisioner/1.2`.
-            headers: Headers on every request, e.g. for tracing.
-            proxy: Goes through this proxy instead of what `HTTP_PROXY` and its kin say. Loopback never goes through
-                one.
-            no_proxy: Goes through no proxy.
-            ca_file: Trusts the authorities in this PEM file, beside the usual ones.
-            ca_pem: Trusts the authorities in this PEM text, beside the usual ones.
-            only_these_ca: Trusts only the authorities given here, not the usual ones.
-            client_identity_pem: Presents this certificate and private key, both in one PEM text.
-            server_name: Expects this name in the server's certificate instead of the URL's host.
-            danger_accept_any_certificate: Accepts any certificate from anybody: whoever sits on the path reads the API
-                key.
-            clock: The clock of waiters, for simulated servers.
+            timeout: Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes.
+                For a list, this is the maximum time without receiving data (default: 5 minutes), and the whole list can
+                take six times as long.
+            connect_timeout: Timeout for establishing a connection. Default: 10 seconds.
+            max_attempts: Maximum number of attempts for one call, including the first. Default: 4.
+            max_in_flight: Maximum number of concurrent requests. Default: 8.
+            application: The application name to add to the `User-Agent` header, such as `provisioner/1.2`.
+            headers: Extra headers to send with every request, for example for tracing.
+            proxy: The URL of the proxy to use, instead of `HTTP_PROXY` and related variables. Loopback requests bypass
+                the proxy.
+            no_proxy: Do not use a proxy, even if the environment configures one.
+            ca_file: Path of a PEM file with CA certificates to trust, in addition to the default CAs.
+            ca_pem: CA certificates to trust, as PEM text, in addition to the default CAs.
+            only_these_ca: Trust only the CAs in `ca_file` and `ca_pem`, not the default CAs.
+            client_identity_pem: The client certificate and its private key for mutual TLS, in one PEM text.
+            server_name: The name to verify in the server's certificate, instead of the host in the URL.
+            danger_accept_any_certificate: Disable certificate verification. Anyone who can intercept the connection can
+                then read the API key.
+            clock: The clock that waits and timeouts use. Pass the simulator's clock in tests.
 
         Raises:
-            `InvalidInputError` names what is malformed.
+            `InvalidInputError` if an argument is malformed.
         """
         super().__init__(_native.Client.maas(None if url is None and api_key is None else (url, api_key), {
             "timeout": timeout,
@@ -640,7 +669,7 @@ class AsyncClient(_by_hand.Awaited):
         danger_accept_any_certificate: bool | None = None,
         clock: Clock | None = None,
     ) -> Self:
-        """The client that `MAAS_URL` and `MAAS_API_KEY` describe. The arguments are those of the class."""
+        """Creates a client from the environment variables `MAAS_URL` and `MAAS_API_KEY`. The keyword arguments are the same as the constructor's."""
         return cls._of(_native.Client.maas(None, {
             "timeout": timeout,
             "connect_timeout": connect_timeout,
@@ -667,14 +696,17 @@ class AsyncClient(_by_hand.Awaited):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[str]:
-        """Makes an API key for a user who has a name and a password: `consumer:token:secret`. `name` is what the key is
-        called in the user's preferences; one that is called so already is answered again.
+        """Logs in with a username and password, and returns an API key as `consumer:token:secret`.
+
+        `name` labels the key in the user's preferences. If a key with that name already exists, MAAS returns that
+        key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if they do not fit, `NotFoundError` if users log in through an identity provider.
+            `UnauthorizedError` if the username or password is wrong. `NotFoundError` if MAAS uses an external identity
+                provider.
         """
         return await self._client.invoke("Client.log_in", {
             "username": username,
@@ -684,31 +716,31 @@ class AsyncClient(_by_hand.Awaited):
 
     @checked
     async def whoami(self, *, timeout: float | timedelta | None = None) -> maas.User:
-        """The user to whom the API key belongs.
+        """Gets the user that the API key belongs to.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if the server does not accept the key.
+            `UnauthorizedError` if MAAS rejects the API key.
         """
         return await self._client.invoke("Client.whoami", {}, timeout)
 
     @checked
     async def version(self, *, timeout: float | timedelta | None = None) -> maas.Version:
-        """The server's version. It is asked without credentials, so a wrong key does not matter.
+        """Gets the MAAS version. The request is anonymous, so it works even with an invalid API key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` or `RedirectedError` if no MAAS answers at this URL.
+            `NotFoundError` or `RedirectedError` if the URL does not point to a MAAS API.
         """
         return await self._client.invoke("Client.version", {}, timeout)
 
     @property
     def api_keys(self) -> maas.AsyncApiKeys:
-        """The user's own API keys."""
+        """Manages the current user's API keys."""
         return maas.AsyncApiKeys(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -716,7 +748,7 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncBcaches:
-        """The bcaches of a node. They can be changed while the machine is Ready or Allocated."""
+        """Manages the bcache devices of a node. The machine must be Ready or Allocated to change them."""
         return maas.AsyncBcaches(self._client, system_id=system_id)
 
     @keyed(
@@ -737,24 +769,24 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncBlockDevices:
-        """The block devices of a node. One is named by its number or its name. They can be changed while the machine is Ready or
-        Allocated.
+        """Manages the block devices of a node. Identify a device by ID or name. The machine must be Ready or Allocated to
+        change its devices.
         """
         return maas.AsyncBlockDevices(self._client, system_id=system_id)
 
     @property
     def boot_resources(self) -> maas.AsyncBootResources:
-        """Images that machines are installed with."""
+        """Manages boot resources, the OS images that MAAS deploys."""
         return maas.AsyncBootResources(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
     def boot_source_selections(self, boot_source: int | maas.BootSource) -> maas.AsyncBootSourceSelections:
-        """Which images MAAS gets from a source."""
+        """Manages which images MAAS imports from a boot source."""
         return maas.AsyncBootSourceSelections(self._client, boot_source=boot_source)
 
     @property
     def boot_sources(self) -> maas.AsyncBootSources:
-        """Where MAAS gets images."""
+        """Manages boot sources, the mirrors that MAAS imports images from."""
         return maas.AsyncBootSources(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -762,69 +794,70 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncCacheSets:
-        """The fast devices of a node's bcaches. They can be changed while the machine is Ready or Allocated."""
+        """Manages the bcache cache sets of a node. The machine must be Ready or Allocated to change them."""
         return maas.AsyncCacheSets(self._client, system_id=system_id)
 
     @property
     def commissioning_scripts(self) -> maas.AsyncCommissioningScripts:
-        """Commissioning scripts as before MAAS 2.3; `Scripts` has replaced them."""
+        """Manages commissioning scripts through the legacy API from before MAAS 2.3. Use `Scripts` instead."""
         return maas.AsyncCommissioningScripts(self._client)
 
     @property
     def configuration(self) -> maas.AsyncConfiguration:
-        """Settings of the whole region, such as `default_distro_series`, `ntp_servers`, `http_proxy` or
-        `enable_disk_erasing_on_release`. [MAAS's documentation](https://maas.io/docs/reference-configuration-options) has all names.
+        """Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy` and
+        `enable_disk_erasing_on_release`. [The MAAS documentation](https://maas.io/docs/reference-configuration-options)
+        lists all settings.
         """
         return maas.AsyncConfiguration(self._client)
 
     @property
     def devices(self) -> maas.AsyncDevices:
-        """Devices: nodes that MAAS gives names and addresses, but does not install."""
+        """Manages devices, which get DNS names and IP addresses from MAAS but are not deployed by it."""
         return maas.AsyncDevices(self._client)
 
     @property
     def dhcp_snippets(self) -> maas.AsyncDhcpSnippets:
-        """Pieces of the DHCP server's configuration."""
+        """Manages DHCP snippets, which are custom fragments of `dhcpd.conf`."""
         return maas.AsyncDhcpSnippets(self._client)
 
     @property
     def discoveries(self) -> maas.AsyncDiscoveries:
-        """What rack controllers saw on the network."""
+        """Manages network discovery, which records hosts that rack controllers observe."""
         return maas.AsyncDiscoveries(self._client)
 
     @property
     def dns_records(self) -> maas.AsyncDnsRecords:
-        """Records in DNS that are no addresses."""
+        """Manages DNS records other than address records, such as CNAME, MX, SRV and TXT."""
         return maas.AsyncDnsRecords(self._client)
 
     @property
     def dns_resources(self) -> maas.AsyncDnsResources:
-        """Names in DNS and the addresses they lead to."""
+        """Manages DNS resources, which map DNS names to IP addresses."""
         return maas.AsyncDnsResources(self._client)
 
     @property
     def domains(self) -> maas.AsyncDomains:
-        """DNS domains. One is named by its number or its name."""
+        """Manages DNS domains. Identify a domain by ID or name."""
         return maas.AsyncDomains(self._client)
 
     @property
     def events(self) -> maas.AsyncEvents:
-        """Events: what happened to machines."""
+        """Queries the MAAS event log."""
         return maas.AsyncEvents(self._client)
 
     @property
     def fabrics(self) -> maas.AsyncFabrics:
-        """Fabrics. One is named by its number or its name."""
+        """Manages fabrics. Identify a fabric by ID or name."""
         return maas.AsyncFabrics(self._client)
 
     @property
     def files(self) -> maas.AsyncFiles:
-        """The user's own files."""
+        """Manages the files that the current user has stored in MAAS."""
         return maas.AsyncFiles(self._client)
 
     @property
     def groups(self) -> maas.AsyncGroups:
-        """Groups of users."""
+        """Manages user groups and their entitlements."""
         return maas.AsyncGroups(self._client)
 
     @keyed(
@@ -847,24 +880,26 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Device | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncInterfaces:
-        """The interfaces of a node. One is named by its number or its name. They can be changed while the machine is New, Ready,
-        Allocated, Broken or after a failed test: by administrators. Those of a device are its owner's, too.
+        """Manages the network interfaces of a node. Identify an interface by ID or name.
+
+        Admins can change a machine's interfaces while it is New, Ready, Allocated, Broken or Failed testing. The owner of a
+        device can also change that device's interfaces.
         """
         return maas.AsyncInterfaces(self._client, system_id=system_id)
 
     @property
     def ip_addresses(self) -> maas.AsyncIpAddresses:
-        """Addresses that users reserve, outside of machines."""
+        """Manages IP addresses that users reserve for use outside MAAS machines."""
         return maas.AsyncIpAddresses(self._client)
 
     @property
     def ip_ranges(self) -> maas.AsyncIpRanges:
-        """Ranges of addresses that are kept for something."""
+        """Manages reserved and dynamic IP ranges."""
         return maas.AsyncIpRanges(self._client)
 
     @property
     def license_keys(self) -> maas.AsyncLicenseKeys:
-        """Licence keys of operating systems."""
+        """Manages licence keys for operating systems such as Windows."""
         return maas.AsyncLicenseKeys(self._client)
 
     @keyed(
@@ -925,17 +960,24 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncMachineHandle:
-        """One machine, by its system id. Nothing is sent until one of its calls is made."""
+        """Operates on one machine, identified by system ID or hostname.
+
+        Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
+        Creating the handle does not send a request.
+        """
         return maas.AsyncMachineHandle(self._client, system_id=system_id)
 
     @property
     def machines(self) -> maas.AsyncMachines:
-        """Machines."""
+        """Lists, allocates, enlists and deploys machines.
+
+        These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
+        """
         return maas.AsyncMachines(self._client)
 
     @property
     def networks(self) -> maas.AsyncNetworks:
-        """Networks: what subnets were called before MAAS 2.0. They can only be read."""
+        """Reads subnets through the legacy networks API from before MAAS 2.0. This API is read-only."""
         return maas.AsyncNetworks(self._client)
 
     @keyed("list", "get", "delete")
@@ -943,32 +985,34 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Device | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncNodeDevices:
-        """What is plugged into a node. One is named by its number or its place (`1:0`, `0000:01:00.0`)."""
+        """Manages the PCI and USB devices of a node. Identify a device by ID or by bus address, such as `1:0` or
+        `0000:01:00.0`.
+        """
         return maas.AsyncNodeDevices(self._client, system_id=system_id)
 
     @property
     def node_results(self) -> maas.AsyncNodeResults:
-        """The results of scripts, as they were shown before MAAS 2.3; `ScriptResults` has replaced it."""
+        """Reads script results through the legacy API from before MAAS 2.3. Use `ScriptResults` instead."""
         return maas.AsyncNodeResults(self._client)
 
     @property
     def nodes(self) -> maas.AsyncNodes:
-        """Nodes of any kind: machines, devices, controllers. What a kind does not have is empty."""
+        """Manages nodes of any type: machines, devices and controllers. Fields that do not apply to a node's type are empty."""
         return maas.AsyncNodes(self._client)
 
     @property
     def notifications(self) -> maas.AsyncNotifications:
-        """Notifications in MAAS's web page."""
+        """Manages notifications in the MAAS web UI."""
         return maas.AsyncNotifications(self._client)
 
     @property
     def oidc_providers(self) -> maas.AsyncOidcProviders:
-        """Identity providers that speak OpenID Connect."""
+        """Manages OpenID Connect (OIDC) identity providers."""
         return maas.AsyncOidcProviders(self._client)
 
     @property
     def package_repositories(self) -> maas.AsyncPackageRepositories:
-        """Where machines get their packages."""
+        """Manages the APT repositories that machines install packages from."""
         return maas.AsyncPackageRepositories(self._client)
 
     @keyed("list", "get", "create", "delete", "add_tag", "remove_tag", "format", "unformat", "mount", "unmount")
@@ -977,12 +1021,12 @@ class AsyncClient(_by_hand.Awaited):
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
         device: int | str | maas.BlockDevice,
     ) -> maas.AsyncPartitions:
-        """The partitions of a block device. They can be changed while the machine is Ready or Allocated."""
+        """Manages the partitions of a block device. The machine must be Ready or Allocated to change them."""
         return maas.AsyncPartitions(self._client, system_id=system_id, device=device)
 
     @property
     def rack_controllers(self) -> maas.AsyncRackControllers:
-        """Rack controllers, which serve machines with DHCP, images and power."""
+        """Manages rack controllers, which provide DHCP, boot images and power control for machines."""
         return maas.AsyncRackControllers(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -990,22 +1034,22 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncRaids:
-        """The software RAIDs of a node. They can be changed while the machine is Ready or Allocated."""
+        """Manages the software RAIDs of a node. The machine must be Ready or Allocated to change them."""
         return maas.AsyncRaids(self._client, system_id=system_id)
 
     @property
     def region_controllers(self) -> maas.AsyncRegionControllers:
-        """Region controllers, which hold the database and answer the API."""
+        """Manages region controllers, which serve the MAAS API and maintain its database."""
         return maas.AsyncRegionControllers(self._client)
 
     @property
     def reserved_ips(self) -> maas.AsyncReservedIps:
-        """Addresses that always go to the same card."""
+        """Manages reserved IPs (static DHCP leases for a MAC address)."""
         return maas.AsyncReservedIps(self._client)
 
     @property
     def resource_pools(self) -> maas.AsyncResourcePools:
-        """Resource pools."""
+        """Manages resource pools."""
         return maas.AsyncResourcePools(self._client)
 
     @keyed("list", "get", "update", "delete", "download")
@@ -1013,64 +1057,64 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.Controller | maas.DeployCheck | maas.Device | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncScriptResults:
-        """The results of the scripts of a machine. A result is named by its number, or `current-commissioning`, `current-testing` or
-        `current-installation`.
+        """Manages the script results of a node. Identify a script set by ID, or as `current-commissioning`, `current-testing`
+        or `current-installation`.
         """
         return maas.AsyncScriptResults(self._client, system_id=system_id)
 
     @property
     def scripts(self) -> maas.AsyncScripts:
-        """Scripts that run while machines are commissioned, tested or released."""
+        """Manages the scripts that run during commissioning, testing and release."""
         return maas.AsyncScripts(self._client)
 
     @property
     def spaces(self) -> maas.AsyncSpaces:
-        """Spaces. One is named by its number or its name."""
+        """Manages network spaces. Identify a space by ID or name."""
         return maas.AsyncSpaces(self._client)
 
     @property
     def ssh_keys(self) -> maas.AsyncSshKeys:
-        """The user's own SSH keys."""
+        """Manages the current user's SSH keys."""
         return maas.AsyncSshKeys(self._client)
 
     @property
     def ssl_keys(self) -> maas.AsyncSslKeys:
-        """The user's own SSL keys."""
+        """Manages the current user's SSL keys."""
         return maas.AsyncSslKeys(self._client)
 
     @property
     def static_routes(self) -> maas.AsyncStaticRoutes:
-        """Routes that machines get beside the default one."""
+        """Manages static routes between subnets."""
         return maas.AsyncStaticRoutes(self._client)
 
     @property
     def subnets(self) -> maas.AsyncSubnets:
-        """Subnets. One is named by its number, its network (`10.10.0.0/24`), or `name:…`."""
+        """Manages subnets. Identify a subnet by ID, by CIDR such as `10.10.0.0/24`, or as `name:…`."""
         return maas.AsyncSubnets(self._client)
 
     @property
     def tags(self) -> maas.AsyncTags:
-        """Tags, by which machines are found and allocated."""
+        """Manages the tags that are used to filter and allocate machines."""
         return maas.AsyncTags(self._client)
 
     @property
     def users(self) -> maas.AsyncUsers:
-        """Users."""
+        """Manages MAAS user accounts."""
         return maas.AsyncUsers(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
     def vlans(self, fabric: int | str | maas.Fabric) -> maas.AsyncVlans:
-        """The VLANs of a fabric, which is named by its number or its name. One is named by its tag on the wire or its name."""
+        """Manages the VLANs of a fabric. Identify the fabric by ID or name, and a VLAN by VID or name."""
         return maas.AsyncVlans(self._client, fabric=fabric)
 
     @property
     def vm_clusters(self) -> maas.AsyncVmClusters:
-        """Clusters of LXD hosts. MAAS 4 has none any more."""
+        """Manages clusters of LXD hosts. Not available in MAAS 4."""
         return maas.AsyncVmClusters(self._client)
 
     @property
     def vm_hosts(self) -> maas.AsyncVmHosts:
-        """VM hosts: machines on which MAAS composes virtual ones. MAAS 4 has none any more."""
+        """Manages VM hosts, on which MAAS composes virtual machines. Not available in MAAS 4."""
         return maas.AsyncVmHosts(self._client)
 
     @keyed("list", "get", "create", "update", "delete")
@@ -1078,7 +1122,7 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncVmfsDatastores:
-        """The VMFS datastores of a node, which has a VMFS storage layout."""
+        """Manages the VMFS datastores of a node. The node must use a VMFS storage layout."""
         return maas.AsyncVmfsDatastores(self._client, system_id=system_id)
 
     @keyed("list", "get", "create", "update", "delete", "create_logical_volume", "delete_logical_volume")
@@ -1086,10 +1130,10 @@ class AsyncClient(_by_hand.Awaited):
         self,
         system_id: str | maas.Applied | maas.DeployCheck | maas.Machine | maas.MachineChange | maas.Outcome | maas.Planned,
     ) -> maas.AsyncVolumeGroups:
-        """The LVM volume groups of a node. They can be changed while the machine is Ready or Allocated."""
+        """Manages the LVM volume groups of a node. The machine must be Ready or Allocated to change them."""
         return maas.AsyncVolumeGroups(self._client, system_id=system_id)
 
     @property
     def zones(self) -> maas.AsyncZones:
-        """Availability zones."""
+        """Manages availability zones."""
         return maas.AsyncZones(self._client)

@@ -9,66 +9,68 @@ from .._calls import Calls, checked
 
 
 class Configuration(Calls):
-    """Settings of the whole region, such as `default_distro_series`, `ntp_servers`, `http_proxy` or
-    `enable_disk_erasing_on_release`. [MAAS's documentation](https://maas.io/docs/reference-configuration-options) has all names.
+    """Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy` and
+    `enable_disk_erasing_on_release`. [The MAAS documentation](https://maas.io/docs/reference-configuration-options)
+    lists all settings.
     """
 
     __slots__ = ()
 
     @checked
     def get(self, name: str, *, timeout: float | timedelta | None = None) -> Any:
-        """A setting: text, a number, true or false; `null` if it is not set.
+        """Gets the value of a setting. The value is a string, a number or a boolean, or `null` if it is not set.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` lists the names if there is none like this.
+            `BadRequestError` if the setting does not exist. The error lists the valid names.
         """
         return self._client.invoke("Configuration.get", {"name": name}, timeout)
 
     @checked
     def set(self, name: str, value: Any, *, timeout: float | timedelta | None = None) -> None:
-        """Changes a setting; empty text clears it. Several values, e.g. of `ntp_servers`, can be given as a list. Needs
-        an administrator.
+        """Changes a setting. An empty string clears it. Pass a list for a setting with several values, such as
+        `ntp_servers`. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such setting, or the value does not fit.
+            `BadRequestError` if the setting does not exist or the value is invalid.
         """
         self._client.invoke("Configuration.set", {"name": name, "value": value}, timeout)
 
 
 class AsyncConfiguration(Calls):
-    """Settings of the whole region, such as `default_distro_series`, `ntp_servers`, `http_proxy` or
-    `enable_disk_erasing_on_release`. [MAAS's documentation](https://maas.io/docs/reference-configuration-options) has all names.
+    """Reads and changes region-wide MAAS settings. Examples are `default_distro_series`, `ntp_servers`, `http_proxy` and
+    `enable_disk_erasing_on_release`. [The MAAS documentation](https://maas.io/docs/reference-configuration-options)
+    lists all settings.
     """
 
     __slots__ = ()
 
     @checked
     async def get(self, name: str, *, timeout: float | timedelta | None = None) -> Any:
-        """A setting: text, a number, true or false; `null` if it is not set.
+        """Gets the value of a setting. The value is a string, a number or a boolean, or `null` if it is not set.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` lists the names if there is none like this.
+            `BadRequestError` if the setting does not exist. The error lists the valid names.
         """
         return await self._client.invoke("Configuration.get", {"name": name}, timeout)
 
     @checked
     async def set(self, name: str, value: Any, *, timeout: float | timedelta | None = None) -> None:
-        """Changes a setting; empty text clears it. Several values, e.g. of `ntp_servers`, can be given as a list. Needs
-        an administrator.
+        """Changes a setting. An empty string clears it. Pass a list for a setting with several values, such as
+        `ntp_servers`. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such setting, or the value does not fit.
+            `BadRequestError` if the setting does not exist or the value is invalid.
         """
         await self._client.invoke("Configuration.set", {"name": name, "value": value}, timeout)

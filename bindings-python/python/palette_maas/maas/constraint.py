@@ -10,44 +10,44 @@ from .._typing import NotRequired, TypedDict
 
 
 class DiskConstraint(TypedDict):
-    """A disk that a machine must have."""
+    """A storage constraint: a disk that a machine must have to match."""
 
     label: NotRequired[str]
-    """A name by which the answer to an allocation tells which disk it is."""
+    """A label that identifies the matching disk in the allocation response."""
     min_size_gb: float
-    """At least this size, in GB (10⁹ bytes)."""
+    """Minimum disk size, in GB (10⁹ bytes)."""
     tags: NotRequired[str | Sequence[str]]
-    """All of these tags, e.g. `ssd`."""
+    """Tags that the disk must have, such as `ssd`. All must match."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class InterfaceConstraint(TypedDict):
-    """An interface that a machine must have."""
+    """An interface constraint: a network interface that a machine must have to match."""
 
     label: str
-    """A name by which the answer to an allocation tells which interface it is."""
+    """A label that identifies the matching interface in the allocation response."""
     name: NotRequired[str]
-    """Its name, e.g. `eth0`."""
+    """The name that the interface must have, such as `eth0`."""
     space: NotRequired[str | maas.Space]
-    """On a subnet of this space, by name."""
+    """The name of the space that the interface must be connected to."""
     fabric: NotRequired[str | maas.Fabric]
-    """On this fabric, by name."""
+    """The name of the fabric that the interface must be on."""
     fabric_class: NotRequired[str]
-    """On a fabric of this class."""
+    """The class of the fabric that the interface must be on."""
     subnet: NotRequired[str | maas.Subnet]
-    """On this subnet, by number or network."""
+    """The ID or CIDR of the subnet that the interface must be on."""
     subnet_cidr: NotRequired[str]
-    """On the subnet of this network, e.g. `10.10.0.0/24`."""
+    """The CIDR of the subnet that the interface must be on, such as `10.10.0.0/24`."""
     ip: NotRequired[str]
-    """With this address."""
+    """An IP address that the interface must have."""
     vid: NotRequired[int]
-    """With a VLAN of this tag on the wire."""
+    """The 802.1Q VLAN ID (VID) that the interface must be on."""
     mode: NotRequired[maas.LinkMode]
-    """`unconfigured` for one without an address: MAAS looks for no other mode."""
+    """Set to `unconfigured` to match an interface with no IP address. MAAS supports no other mode here."""
     tag: NotRequired[str]
-    """With this tag."""
+    """A tag that the interface must have."""
     min_link_speed: NotRequired[int]
-    """At least so fast a connection, in Mbit/s."""
+    """Minimum link speed, in Mbit/s."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -13,238 +13,238 @@ from .._native import ANY, KEEP, List, Secret
 
 
 class Controller(Model):
-    """A controller: a node on which a part of MAAS runs."""
+    """A rack or region controller: a node that runs MAAS services."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The key: six characters that never change."""
+        """The system ID: a permanent six-character identifier."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The name without domain."""
+        """The hostname, without the domain."""
         return self._get("hostname")
 
     @property
     def fqdn(self) -> str:
-        """The name with domain."""
+        """The fully qualified domain name."""
         return self._get("fqdn")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the controller."""
         return self._get("description")
 
     @property
     def domain(self) -> maas.Domain | None:
-        """The DNS domain."""
+        """The DNS domain of the controller."""
         return self._get("domain")
 
     @property
     def version(self) -> str | None:
-        """The version of MAAS that runs on it."""
+        """The MAAS version that the controller runs."""
         return self._get("version")
 
     @property
     def service_set(self) -> list[maas.Service]:
-        """What runs on it; of rack controllers only."""
+        """The services on the controller and their status. Rack controllers only."""
         return self._get("service_set")
 
     @property
     def hardware_uuid(self) -> str | None:
-        """The UUID that the firmware tells."""
+        """The hardware UUID reported by the firmware."""
         return self._get("hardware_uuid")
 
     @property
     def hardware_info(self) -> maas.HardwareInfo:
-        """What the firmware says about the hardware."""
+        """Hardware details reported by the firmware, such as vendor, model and serial number."""
         return self._get("hardware_info")
 
     @property
     def status_action(self) -> str | None:
-        """The type of the latest event."""
+        """The type of the controller's most recent event."""
         return self._get("status_action")
 
     @property
     def zone(self) -> maas.Zone | None:
-        """The availability zone."""
+        """The availability zone of the controller."""
         return self._get("zone")
 
     @property
     def tag_names(self) -> list[str]:
-        """Tags."""
+        """The tags of the controller."""
         return self._get("tag_names")
 
     @property
     def architecture(self) -> str | None:
-        """The architecture, e.g. `amd64/generic`."""
+        """The architecture, such as `amd64/generic`."""
         return self._get("architecture")
 
     @property
     def cpu_count(self) -> int:
-        """Processor cores."""
+        """The number of CPU cores."""
         return self._get("cpu_count")
 
     @property
     def cpu_speed(self) -> int:
-        """The processor's speed, in MHz; 0 if unknown."""
+        """The CPU speed, in MHz, or 0 if unknown."""
         return self._get("cpu_speed")
 
     @property
     def memory(self) -> int:
-        """Memory, in MiB."""
+        """The amount of memory, in MiB."""
         return self._get("memory")
 
     @property
     def swap_size(self) -> int | None:
-        """Swap space, in bytes; `None` for the default."""
+        """The swap size, in bytes. `None` means the default size."""
         return self._get("swap_size")
 
     @property
     def osystem(self) -> str:
-        """The operating system, e.g. `ubuntu`."""
+        """The operating system, such as `ubuntu`."""
         return self._get("osystem")
 
     @property
     def distro_series(self) -> str:
-        """The release, e.g. `jammy`."""
+        """The OS release, such as `jammy`."""
         return self._get("distro_series")
 
     @property
     def power_type(self) -> str:
-        """How it is switched, e.g. `ipmi` or `manual`; empty if not configured."""
+        """The power driver, such as `ipmi` or `manual`. Empty if power control is not configured."""
         return self._get("power_type")
 
     @property
     def power_state(self) -> maas.PowerState:
-        """Whether it is on."""
+        """The power state of the controller."""
         return self._get("power_state")
 
     @property
     def ip_addresses(self) -> list[str]:
-        """Its addresses."""
+        """The IP addresses of the controller."""
         return self._get("ip_addresses")
 
     @property
     def interface_set(self) -> list[maas.Interface]:
-        """Network interfaces."""
+        """The network interfaces of the controller."""
         return self._get("interface_set")
 
     @property
     def current_commissioning_result_id(self) -> int | None:
-        """The latest commissioning."""
+        """The ID of the most recent commissioning script set."""
         return self._get("current_commissioning_result_id")
 
     @property
     def current_installation_result_id(self) -> int | None:
-        """The latest installation."""
+        """The ID of the most recent installation script set."""
         return self._get("current_installation_result_id")
 
     @property
     def current_testing_result_id(self) -> int | None:
-        """The latest hardware tests."""
+        """The ID of the most recent hardware test script set."""
         return self._get("current_testing_result_id")
 
     @property
     def commissioning_status(self) -> maas.ScriptStatus:
-        """How commissioning ended."""
+        """The status of the commissioning scripts."""
         return self._get("commissioning_status")
 
     @property
     def commissioning_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `commissioning_status`."""
         return self._get("commissioning_status_name")
 
     @property
     def testing_status(self) -> maas.ScriptStatus:
-        """How the hardware tests ended."""
+        """The overall status of the hardware tests."""
         return self._get("testing_status")
 
     @property
     def testing_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `testing_status`."""
         return self._get("testing_status_name")
 
     @property
     def cpu_test_status(self) -> maas.ScriptStatus:
-        """How the processor's tests ended."""
+        """The status of the CPU tests."""
         return self._get("cpu_test_status")
 
     @property
     def cpu_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `cpu_test_status`."""
         return self._get("cpu_test_status_name")
 
     @property
     def memory_test_status(self) -> maas.ScriptStatus:
-        """How the memory's tests ended."""
+        """The status of the memory tests."""
         return self._get("memory_test_status")
 
     @property
     def memory_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `memory_test_status`."""
         return self._get("memory_test_status_name")
 
     @property
     def network_test_status(self) -> maas.ScriptStatus:
-        """How the network's tests ended."""
+        """The status of the network tests."""
         return self._get("network_test_status")
 
     @property
     def network_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `network_test_status`."""
         return self._get("network_test_status_name")
 
     @property
     def storage_test_status(self) -> maas.ScriptStatus:
-        """How the disks' tests ended."""
+        """The status of the storage tests."""
         return self._get("storage_test_status")
 
     @property
     def storage_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `storage_test_status`."""
         return self._get("storage_test_status_name")
 
     @property
     def interface_test_status(self) -> maas.ScriptStatus:
-        """How the interfaces' tests ended."""
+        """The status of the network interface tests."""
         return self._get("interface_test_status")
 
     @property
     def interface_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `interface_test_status`."""
         return self._get("interface_test_status_name")
 
     @property
     def other_test_status(self) -> maas.ScriptStatus:
-        """How all other tests ended."""
+        """The status of the tests that are in no other category."""
         return self._get("other_test_status")
 
     @property
     def other_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `other_test_status`."""
         return self._get("other_test_status_name")
 
     @property
     def node_type(self) -> int:
-        """What kind of node it is: 2 is a rack controller, 3 a region controller, 4 both."""
+        """The node type: 2 for a rack controller, 3 for a region controller, 4 for both."""
         return self._get("node_type")
 
     @property
     def node_type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `node_type`."""
         return self._get("node_type_name")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the controller."""
         return self._get("resource_uri")
 
 
 class RackControllers(Calls):
-    """Rack controllers, which serve machines with DHCP, images and power."""
+    """Manages rack controllers, which provide DHCP, boot images and power control for machines."""
 
     __slots__ = ()
 
@@ -294,51 +294,56 @@ class RackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Controller]:
-        """The rack controllers that the filter lets through.
+        """Lists the rack controllers that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("RackControllers.list", {
             "hostname": hostname,
@@ -390,10 +395,10 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """One rack controller.
+        """Gets a rack controller.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -414,17 +419,17 @@ class RackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Changes a rack controller. Needs an administrator.
+        """Updates a rack controller. Requires an administrator.
 
         Args:
-            description: Free text. `None` clears it.
-            domain: The DNS domain, by name; of rack controllers only.
-            zone: The availability zone, by name.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the controller. `None` clears it.
+            domain: The name of the DNS domain. Rack controllers only.
+            zone: The name of the availability zone.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -448,13 +453,14 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a rack controller; one that runs comes back. Answers whether there was one. Needs an administrator.
+        """Removes a rack controller from MAAS. A controller that is still running registers again. Returns whether it
+        existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if a VLAN needs it for DHCP and `force` is not set.
+            `BadRequestError` if the controller serves DHCP for a VLAN and `force` is not set.
         """
         return self._client.invoke("RackControllers.delete", {"system_id": system_id, "force": force}, timeout)
 
@@ -465,10 +471,11 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the rack controller. The result is a BSON document with the fields `lshw`
+        and `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -482,10 +489,10 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a rack controller is switched, passwords included. Needs an administrator.
+        """Gets the power parameters of a rack controller, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -499,13 +506,13 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> maas.PowerState:
-        """Asks the power controller whether it is on.
+        """Queries the BMC for the rack controller's power state.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if the power controller cannot be reached.
+            `UnavailableError` if the BMC is unreachable.
         """
         return self._client.invoke("RackControllers.query_power_state", {"system_id": system_id}, timeout)
 
@@ -520,14 +527,14 @@ class RackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Switches it on. Needs an administrator.
+        """Powers on a rack controller. Requires an administrator.
 
         Args:
-            user_data: What cloud-init gets if this deploys the machine: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
+            user_data: The cloud-init user data, as plain text or bytes. Used if powering on deploys the machine.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -550,13 +557,13 @@ class RackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller | None:
-        """Switches it off. Nothing is answered if nothing was switched. Needs an administrator.
+        """Powers off a rack controller. Returns `None` if MAAS took no power action. Requires an administrator.
 
         Args:
-            stop_mode: `hard` (the default) or `soft`, which asks the operating system.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -580,16 +587,17 @@ class RackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Begins hardware tests. Needs an administrator.
+        """Starts hardware tests on a rack controller. Requires an administrator.
 
         Args:
-            wait: Whether the call answers once the tests are over. For a time limit of your own, call
+            wait: Whether to wait until the tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            testing_scripts: Names and tags of the tests. Default: those with the tag `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            testing_scripts: The names or tags of the tests to run. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -611,13 +619,13 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Lets it pass although tests failed. Needs an administrator.
+        """Overrides failed hardware tests so that the controller can be used. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if none did.
+            `StateConflictError` if no test has failed.
         """
         return self._client.invoke("RackControllers.override_failed_testing", {
             "system_id": system_id,
@@ -632,10 +640,10 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Stops its tests. Needs an administrator.
+        """Aborts the hardware tests that are running on a rack controller. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -649,13 +657,13 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Any:
-        """The images that it has, as it tells them. Needs an administrator.
+        """Lists the boot images that a rack controller reports. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if it is not connected.
+            `UnavailableError` if the rack controller is not connected.
         """
         return self._client.invoke("RackControllers.list_boot_images", {"system_id": system_id}, timeout)
 
@@ -666,10 +674,10 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Lets it fetch the images of the region. Needs an administrator.
+        """Starts syncing boot images from the region to a rack controller. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -678,19 +686,19 @@ class RackControllers(Calls):
 
     @checked
     def import_all_boot_images(self, *, timeout: float | timedelta | None = None) -> None:
-        """Lets all rack controllers fetch the images of the region. Needs an administrator.
+        """Starts syncing boot images from the region to all rack controllers. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("RackControllers.import_all_boot_images", {}, timeout)
 
     @checked
     def power_types(self, *, timeout: float | timedelta | None = None) -> List[maas.PowerType]:
-        """The ways in which nodes can be switched, with their parameters. Needs an administrator.
+        """Lists the supported power drivers and their parameters. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("RackControllers.power_types", {}, timeout)
 
@@ -701,19 +709,20 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How several rack controllers are switched, by system id; passwords included. Needs an administrator.
+        """Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("RackControllers.all_power_parameters", {"system_ids": system_ids}, timeout)
 
     @checked
     def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a rack controller has this MAC address.
+        """Checks whether a rack controller has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("RackControllers.is_registered", {"mac_address": mac_address}, timeout)
 
@@ -725,16 +734,16 @@ class RackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts rack controllers into an availability zone. Needs an administrator.
+        """Moves rack controllers to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("RackControllers.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)
 
 
 class AsyncRackControllers(Calls):
-    """Rack controllers, which serve machines with DHCP, images and power."""
+    """Manages rack controllers, which provide DHCP, boot images and power control for machines."""
 
     __slots__ = ()
 
@@ -784,51 +793,56 @@ class AsyncRackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Controller]:
-        """The rack controllers that the filter lets through.
+        """Lists the rack controllers that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("RackControllers.list", {
             "hostname": hostname,
@@ -880,10 +894,10 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """One rack controller.
+        """Gets a rack controller.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -904,17 +918,17 @@ class AsyncRackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Changes a rack controller. Needs an administrator.
+        """Updates a rack controller. Requires an administrator.
 
         Args:
-            description: Free text. `None` clears it.
-            domain: The DNS domain, by name; of rack controllers only.
-            zone: The availability zone, by name.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the controller. `None` clears it.
+            domain: The name of the DNS domain. Rack controllers only.
+            zone: The name of the availability zone.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -938,13 +952,14 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a rack controller; one that runs comes back. Answers whether there was one. Needs an administrator.
+        """Removes a rack controller from MAAS. A controller that is still running registers again. Returns whether it
+        existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if a VLAN needs it for DHCP and `force` is not set.
+            `BadRequestError` if the controller serves DHCP for a VLAN and `force` is not set.
         """
         return await self._client.invoke("RackControllers.delete", {"system_id": system_id, "force": force}, timeout)
 
@@ -955,10 +970,11 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the rack controller. The result is a BSON document with the fields `lshw`
+        and `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -972,10 +988,10 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a rack controller is switched, passwords included. Needs an administrator.
+        """Gets the power parameters of a rack controller, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -989,13 +1005,13 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> maas.PowerState:
-        """Asks the power controller whether it is on.
+        """Queries the BMC for the rack controller's power state.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if the power controller cannot be reached.
+            `UnavailableError` if the BMC is unreachable.
         """
         return await self._client.invoke("RackControllers.query_power_state", {"system_id": system_id}, timeout)
 
@@ -1010,14 +1026,14 @@ class AsyncRackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Switches it on. Needs an administrator.
+        """Powers on a rack controller. Requires an administrator.
 
         Args:
-            user_data: What cloud-init gets if this deploys the machine: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
+            user_data: The cloud-init user data, as plain text or bytes. Used if powering on deploys the machine.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -1040,13 +1056,13 @@ class AsyncRackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller | None:
-        """Switches it off. Nothing is answered if nothing was switched. Needs an administrator.
+        """Powers off a rack controller. Returns `None` if MAAS took no power action. Requires an administrator.
 
         Args:
-            stop_mode: `hard` (the default) or `soft`, which asks the operating system.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -1070,16 +1086,17 @@ class AsyncRackControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Begins hardware tests. Needs an administrator.
+        """Starts hardware tests on a rack controller. Requires an administrator.
 
         Args:
-            wait: Whether the call answers once the tests are over. For a time limit of your own, call
+            wait: Whether to wait until the tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            testing_scripts: Names and tags of the tests. Default: those with the tag `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            testing_scripts: The names or tags of the tests to run. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -1101,13 +1118,13 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Lets it pass although tests failed. Needs an administrator.
+        """Overrides failed hardware tests so that the controller can be used. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if none did.
+            `StateConflictError` if no test has failed.
         """
         return await self._client.invoke("RackControllers.override_failed_testing", {
             "system_id": system_id,
@@ -1122,10 +1139,10 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Stops its tests. Needs an administrator.
+        """Aborts the hardware tests that are running on a rack controller. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -1139,13 +1156,13 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Any:
-        """The images that it has, as it tells them. Needs an administrator.
+        """Lists the boot images that a rack controller reports. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if it is not connected.
+            `UnavailableError` if the rack controller is not connected.
         """
         return await self._client.invoke("RackControllers.list_boot_images", {"system_id": system_id}, timeout)
 
@@ -1156,10 +1173,10 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Lets it fetch the images of the region. Needs an administrator.
+        """Starts syncing boot images from the region to a rack controller. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rack controller.
@@ -1168,19 +1185,19 @@ class AsyncRackControllers(Calls):
 
     @checked
     async def import_all_boot_images(self, *, timeout: float | timedelta | None = None) -> None:
-        """Lets all rack controllers fetch the images of the region. Needs an administrator.
+        """Starts syncing boot images from the region to all rack controllers. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("RackControllers.import_all_boot_images", {}, timeout)
 
     @checked
     async def power_types(self, *, timeout: float | timedelta | None = None) -> List[maas.PowerType]:
-        """The ways in which nodes can be switched, with their parameters. Needs an administrator.
+        """Lists the supported power drivers and their parameters. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("RackControllers.power_types", {}, timeout)
 
@@ -1191,19 +1208,20 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How several rack controllers are switched, by system id; passwords included. Needs an administrator.
+        """Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("RackControllers.all_power_parameters", {"system_ids": system_ids}, timeout)
 
     @checked
     async def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a rack controller has this MAC address.
+        """Checks whether a rack controller has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("RackControllers.is_registered", {"mac_address": mac_address}, timeout)
 
@@ -1215,16 +1233,16 @@ class AsyncRackControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts rack controllers into an availability zone. Needs an administrator.
+        """Moves rack controllers to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("RackControllers.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)
 
 
 class RegionControllers(Calls):
-    """Region controllers, which hold the database and answer the API."""
+    """Manages region controllers, which serve the MAAS API and maintain its database."""
 
     __slots__ = ()
 
@@ -1274,51 +1292,56 @@ class RegionControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Controller]:
-        """The region controllers that the filter lets through.
+        """Lists the region controllers that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("RegionControllers.list", {
             "hostname": hostname,
@@ -1370,10 +1393,10 @@ class RegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """One region controller.
+        """Gets a region controller.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1394,17 +1417,17 @@ class RegionControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Changes a region controller. Needs an administrator.
+        """Updates a region controller. Requires an administrator.
 
         Args:
-            description: Free text. `None` clears it.
-            domain: The DNS domain, by name; of rack controllers only.
-            zone: The availability zone, by name.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the controller. `None` clears it.
+            domain: The name of the DNS domain. Rack controllers only.
+            zone: The name of the availability zone.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1428,10 +1451,11 @@ class RegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a region controller; one that runs comes back. Answers whether there was one. Needs an administrator.
+        """Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
+        existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1445,10 +1469,11 @@ class RegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the region controller. The result is a BSON document with the fields
+        `lshw` and `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1462,10 +1487,10 @@ class RegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a region controller is switched, passwords included. Needs an administrator.
+        """Gets the power parameters of a region controller, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1474,10 +1499,10 @@ class RegionControllers(Calls):
 
     @checked
     def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a region controller has this MAC address.
+        """Checks whether a region controller has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("RegionControllers.is_registered", {"mac_address": mac_address}, timeout)
 
@@ -1489,16 +1514,16 @@ class RegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts region controllers into an availability zone. Needs an administrator.
+        """Moves region controllers to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("RegionControllers.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)
 
 
 class AsyncRegionControllers(Calls):
-    """Region controllers, which hold the database and answer the API."""
+    """Manages region controllers, which serve the MAAS API and maintain its database."""
 
     __slots__ = ()
 
@@ -1548,51 +1573,56 @@ class AsyncRegionControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Controller]:
-        """The region controllers that the filter lets through.
+        """Lists the region controllers that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("RegionControllers.list", {
             "hostname": hostname,
@@ -1644,10 +1674,10 @@ class AsyncRegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """One region controller.
+        """Gets a region controller.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1668,17 +1698,17 @@ class AsyncRegionControllers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Controller:
-        """Changes a region controller. Needs an administrator.
+        """Updates a region controller. Requires an administrator.
 
         Args:
-            description: Free text. `None` clears it.
-            domain: The DNS domain, by name; of rack controllers only.
-            zone: The availability zone, by name.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the controller. `None` clears it.
+            domain: The name of the DNS domain. Rack controllers only.
+            zone: The name of the availability zone.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1702,10 +1732,11 @@ class AsyncRegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a region controller; one that runs comes back. Answers whether there was one. Needs an administrator.
+        """Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
+        existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1719,10 +1750,11 @@ class AsyncRegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the region controller. The result is a BSON document with the fields
+        `lshw` and `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1736,10 +1768,10 @@ class AsyncRegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a region controller is switched, passwords included. Needs an administrator.
+        """Gets the power parameters of a region controller, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such region controller.
@@ -1748,10 +1780,10 @@ class AsyncRegionControllers(Calls):
 
     @checked
     async def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a region controller has this MAC address.
+        """Checks whether a region controller has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("RegionControllers.is_registered", {"mac_address": mac_address}, timeout)
 
@@ -1763,9 +1795,9 @@ class AsyncRegionControllers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts region controllers into an availability zone. Needs an administrator.
+        """Moves region controllers to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("RegionControllers.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)

@@ -11,302 +11,319 @@ from .._typing import NotRequired, TypedDict
 
 
 class Applied(Model):
-    """What was done to one machine."""
+    """The result of applying a description to one machine."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The machine's name."""
+        """The hostname of the machine."""
         return self._get("hostname")
 
     @property
     def steps(self) -> list[str]:
-        """What was done, in order; nothing if it was as it should be."""
+        """The steps that were run, in order. Empty if the machine was up to date."""
         return self._get("steps")
 
     @property
     def code(self) -> str | None:
-        """The error's code, if it ended with one."""
+        """The error code, if applying the description failed."""
         return self._get("code")
 
     @property
     def message(self) -> str | None:
-        """What went wrong, in words."""
+        """The error message, if the operation failed for this machine."""
         return self._get("message")
 
 
 class BcacheDescription(TypedDict):
-    """A slow device behind a fast one."""
+    """The desired state of a bcache: a slow backing device cached by a fast device."""
 
     name: str
-    """The name, e.g. `bcache0`."""
+    """The name of the bcache, such as `bcache0`."""
     backing_device: str
-    """The slow device, by name."""
+    """The name of the backing device (the slow device)."""
     cache_device: str
-    """The fast device, by name; several may share it."""
+    """The name of the cache device (the fast device). Several bcaches can share it."""
     cache_mode: NotRequired[maas.CacheMode]
-    """What it does with what is written."""
+    """The bcache write policy: `writeback`, `writethrough` or `writearound`."""
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
-    """What is on it."""
+    """The filesystem on the bcache."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class BondDescription(TypedDict):
-    """Several cards as one."""
+    """The desired state of a network bond."""
 
     name: str
-    """The name, e.g. `bond0`."""
+    """The name of the bond, such as `bond0`."""
     parents: NotRequired[str | Sequence[str]]
-    """Its cards, by name."""
+    """The names of the member interfaces."""
     mode: NotRequired[maas.BondMode]
-    """How it uses them."""
+    """The bonding mode."""
     mtu: NotRequired[int]
-    """The largest packet, in bytes."""
+    """The MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
-    """Its addresses."""
+    """The subnet links (IP configuration) of the interface."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class BridgeDescription(TypedDict):
-    """A bridge on another interface."""
+    """The desired state of a network bridge."""
 
     name: str
-    """The name, e.g. `br0`."""
+    """The name of the bridge, such as `br0`."""
     parent: str
-    """The interface below, by name."""
+    """The name of the parent interface."""
     kind: NotRequired[maas.BridgeType]
-    """What makes it."""
+    """The bridge type: a standard Linux bridge or Open vSwitch."""
     mtu: NotRequired[int]
-    """The largest packet, in bytes."""
+    """The MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
-    """Its addresses."""
+    """The subnet links (IP configuration) of the interface."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class Difference(Model):
-    """Something that is not as it should be."""
+    """One difference between a machine and its description."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """What it is about: a setting, a device or an interface."""
+        """The name of the setting, storage device or interface that differs."""
         return self._get("name")
 
     @property
     def present(self) -> str | None:
-        """What it is; `None` if it is not there."""
+        """The current value, or `None` if the item does not exist."""
         return self._get("present")
 
     @property
     def wanted(self) -> str | None:
-        """What it should be; `None` if it should not be there."""
+        """The desired value, or `None` if the item should be removed."""
         return self._get("wanted")
 
     @property
     def steps(self) -> list[str]:
-        """What is done about it, in order."""
+        """The steps that resolve the difference, in order."""
         return self._get("steps")
 
     @property
     def wiped_disks(self) -> list[str]:
-        """For devices: the disks whose beginning the next deployment clears, described or not. These are all that MAAS knows."""
+        """For a storage difference, the disks that the next deployment wipes the start of. This includes every disk that
+        MAAS knows, even if the description omits it.
+        """
         return self._get("wiped_disks")
 
     @property
     def found_by_name(self) -> list[str]:
-        """For devices: the disks that the description finds by their name alone, each with what to write instead. The next
-        commissioning names disks as the kernel finds them then.
+        """For a storage difference, the disks that are matched only by name, each with a stable identifier to use instead.
+        Disk names can change at the next commissioning.
         """
         return self._get("found_by_name")
 
 
 class DiskDescription(TypedDict):
-    """A disk. Without any condition it is the one of this name, which may be another one after the next commissioning; with some,
-    the first that meets them and is not taken. Without `partitions` and `filesystem` it keeps what it has.
+    """The desired state of a disk, and the selectors that identify it.
+
+    With selectors such as `serial` or `min_size`, the first matching disk that no other entry uses is chosen. Without
+    selectors, the disk is matched by `name`, which can change at the next commissioning. If both `partitions` and
+    `filesystem` are omitted, the disk keeps its layout.
     """
 
     name: str
-    """The name by which others refer to it."""
+    """The name that other entries in the description use to refer to this disk."""
     identity: NotRequired[str]
-    """What tells it from the machine's other disks, as `describe` writes it. On a machine that has none of the disks that are
-    described so, it says nothing.
+    """The stable disk identity that `describe` writes. Ignored on a machine that has none of the disks identified this
+    way.
     """
     model: NotRequired[str]
-    """Its model."""
+    """Matches a disk of this model."""
     serial: NotRequired[str]
-    """Its serial number. Only one disk may have it."""
+    """Matches the disk with this serial number. Exactly one disk must have it."""
     id_path: NotRequired[str]
-    """Its lasting path or the name there, such as `/dev/disk/by-id/wwn-0x5000c5003d66`. Only one disk may have it."""
+    """Matches the disk with this persistent path, such as `/dev/disk/by-id/wwn-0x5000c5003d66`, or with this file name
+    in that directory. Exactly one disk must have it.
+    """
     min_size: NotRequired[int]
-    """At least this size, in bytes."""
+    """Minimum disk size, in bytes."""
     max_size: NotRequired[int]
-    """At most this size, in bytes."""
+    """Maximum disk size, in bytes."""
     tags: NotRequired[str | Sequence[str]]
-    """All of these tags, e.g. `ssd`."""
+    """Tags that the disk must have, such as `ssd`. All must match."""
     boot: NotRequired[bool]
-    """Whether the machine boots from it."""
+    """Whether this is the boot disk."""
     partitions: NotRequired[Sequence[PartitionDescription | Mapping[str, Any]]]
-    """Its partitions, in order, from the first one. Further ones stay; where they cannot, the description is refused."""
+    """The disk's partitions, in order from the first. Additional existing partitions are kept. If they cannot be kept,
+    the description is rejected.
+    """
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
-    """What is on the whole disk, if it has no partitions."""
+    """The filesystem on the whole disk, if it has no partitions."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class FilesystemDescription(TypedDict):
-    """A filesystem and where it is mounted. Of one that is there already, what is not said stays; empty text takes it away."""
+    """The desired filesystem and mount point. For an existing filesystem, omitted fields keep their values and an empty
+    string clears a field.
+    """
 
     fstype: str
-    """Its type, e.g. `ext4`, `xfs`, `fat32`, `swap`."""
+    """The filesystem type, such as `ext4`, `xfs`, `fat32` or `swap`."""
     label: NotRequired[str]
-    """The label."""
+    """The filesystem label."""
     mount_point: NotRequired[str]
-    """Where it is mounted."""
+    """The mount point."""
     mount_options: NotRequired[str]
-    """Options of the mount."""
+    """The mount options, as in `/etc/fstab`."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class InterfaceDescription(TypedDict):
-    """A card. Without any condition it is the one of this name; with some, the first that meets them and is not taken."""
+    """The desired state of a physical network interface, and the selectors that identify it.
+
+    With selectors such as `mac_address`, the first matching interface that no other entry uses is chosen. Without
+    selectors, the interface is matched by `name`.
+    """
 
     name: str
-    """The name by which others refer to it."""
+    """The name that other entries in the description use to refer to this interface."""
     mac_address: NotRequired[str]
-    """Its MAC address."""
+    """Matches the interface with this MAC address."""
     min_link_speed: NotRequired[int]
-    """At least so fast a connection, in Mbit/s."""
+    """Minimum link speed, in Mbit/s."""
     vlan: NotRequired[int | maas.Vlan]
-    """Its VLAN, by its tag on the wire or by its number in MAAS. Default: that of its first subnet."""
+    """The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet."""
     mtu: NotRequired[int]
-    """The largest packet, in bytes."""
+    """The MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
-    """All its addresses. An empty list changes nothing; one link with the mode `link_up` leaves it without any."""
+    """The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
+    one link with the mode `link_up`.
+    """
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class LinkDescription(TypedDict):
-    """How an interface gets an address."""
+    """The desired IP configuration of an interface on one subnet."""
 
     mode: maas.LinkMode
-    """How the address is got."""
+    """How the IP address is assigned."""
     subnet: NotRequired[str | maas.Subnet]
-    """The subnet, by number, network or name."""
+    """The ID, CIDR or name of the subnet."""
     ip_address: NotRequired[str]
-    """The address, if it is a fixed one."""
+    """The IP address, for a static link."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class PartitionDescription(TypedDict):
-    """A partition. Others refer to the first one of the disk `root` as `root-part1`."""
+    """The desired state of a partition. Refer to the first partition of the disk `root` as `root-part1`."""
 
     size: NotRequired[int]
-    """The size, in bytes; all that is left of the disk if none is given."""
+    """The partition size, in bytes. Default: the remaining space on the disk."""
     bootable: NotRequired[bool]
-    """Whether it carries the boot flag."""
+    """Whether the partition has the boot flag."""
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
-    """What is on it. If nothing is said, it keeps what it has."""
+    """The filesystem on the partition. If omitted, the existing filesystem is kept."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class Planned(Model):
-    """What would be done to one machine."""
+    """The changes that applying a description would make to one machine."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The machine's name."""
+        """The hostname of the machine."""
         return self._get("hostname")
 
     @property
     def differences(self) -> list[Difference]:
-        """What is not as described; nothing if it is as it should be."""
+        """The differences from the description. Empty if the machine is up to date."""
         return self._get("differences")
 
     @property
     def code(self) -> str | None:
-        """The error's code, if the description would be refused for this machine."""
+        """The error code, if the description cannot be applied to this machine."""
         return self._get("code")
 
     @property
     def message(self) -> str | None:
-        """Why it would be refused, in words."""
+        """The error message, if the description cannot be applied to this machine."""
         return self._get("message")
 
 
 class RaidDescription(TypedDict):
-    """A software RAID."""
+    """The desired state of a software RAID."""
 
     name: str
-    """The name, e.g. `md0`."""
+    """The name of the RAID, such as `md0`."""
     level: maas.RaidLevel
-    """How it spreads its data."""
+    """The RAID level."""
     devices: NotRequired[str | Sequence[str]]
-    """What it is made of: names of disks and partitions."""
+    """The names of the member disks and partitions."""
     spare_devices: NotRequired[str | Sequence[str]]
-    """What stands by."""
+    """The names of the spare disks and partitions."""
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
-    """What is on it."""
+    """The filesystem on the RAID."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class VlanDescription(TypedDict):
-    """A tagged VLAN on another interface. Others refer to it as MAAS names it, e.g. `bond0.10`."""
+    """The desired state of a tagged VLAN interface. Refer to it by the name that MAAS assigns, such as `bond0.10`."""
 
     parent: str
-    """The interface below, by name."""
+    """The name of the parent interface."""
     vlan: int | maas.Vlan
-    """The VLAN, by its tag on the wire or by its number in MAAS."""
+    """The VLAN, as a VID or a MAAS VLAN ID."""
     mtu: NotRequired[int]
-    """The largest packet, in bytes."""
+    """The MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
-    """Its addresses."""
+    """The subnet links (IP configuration) of the interface."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class VolumeDescription(TypedDict):
-    """A logical volume. Others refer to the volume `root` of the group `vg0` as `vg0-root`."""
+    """The desired state of an LVM logical volume. Refer to the volume `root` in the group `vg0` as `vg0-root`."""
 
     name: str
-    """The name."""
+    """The name of the logical volume."""
     size: NotRequired[int]
-    """The size, in bytes; all that is left of the group if none is given."""
+    """The volume size, in bytes. Default: the remaining space in the volume group."""
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
-    """What is on it."""
+    """The filesystem on the logical volume."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class VolumeGroupDescription(TypedDict):
-    """An LVM volume group."""
+    """The desired state of an LVM volume group."""
 
     name: str
-    """The name."""
+    """The name of the volume group."""
     devices: NotRequired[str | Sequence[str]]
-    """What it is made of: names of disks, partitions and RAIDs."""
+    """The names of the disks, partitions and RAIDs to use as physical volumes."""
     volumes: NotRequired[Sequence[VolumeDescription | Mapping[str, Any]]]
-    """Its volumes."""
+    """The logical volumes in the group."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -13,98 +13,98 @@ from .._native import ANY, KEEP, List, Secret
 
 
 class Device(Model):
-    """A device: a node that MAAS gives a name and addresses, but does not install."""
+    """A device: a node that gets a DNS name and IP addresses from MAAS but is not deployed by it."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The key: six characters that never change."""
+        """The system ID: a permanent six-character identifier."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The name without domain."""
+        """The hostname, without the domain."""
         return self._get("hostname")
 
     @property
     def fqdn(self) -> str:
-        """The name with domain."""
+        """The fully qualified domain name."""
         return self._get("fqdn")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the device."""
         return self._get("description")
 
     @property
     def domain(self) -> maas.Domain | None:
-        """The DNS domain."""
+        """The DNS domain of the device."""
         return self._get("domain")
 
     @property
     def owner(self) -> str | None:
-        """The user who added it."""
+        """The user who owns the device."""
         return self._get("owner")
 
     @property
     def owner_data(self) -> dict[str, str]:
-        """The same as `workload_annotations`, under its older name."""
+        """The older name for `workload_annotations`. Has the same content."""
         return self._get("owner_data")
 
     @property
     def workload_annotations(self) -> dict[str, str]:
-        """Notes of the owner."""
+        """Key-value annotations set by the owner."""
         return self._get("workload_annotations")
 
     @property
     def zone(self) -> maas.Zone | None:
-        """The availability zone."""
+        """The availability zone of the device."""
         return self._get("zone")
 
     @property
     def tag_names(self) -> list[str]:
-        """Tags."""
+        """The tags of the device."""
         return self._get("tag_names")
 
     @property
     def parent(self) -> maas.Reference | None:
-        """The node that it belongs to and is deleted with."""
+        """The parent node. Deleting the parent also deletes the device."""
         return self._get("parent")
 
     @property
     def ip_addresses(self) -> list[str]:
-        """Its addresses."""
+        """The IP addresses of the device."""
         return self._get("ip_addresses")
 
     @property
     def address_ttl(self) -> int | None:
-        """The time to live of its DNS records, in seconds; `None` for the domain's."""
+        """The TTL of the device's DNS records, in seconds. `None` means the domain's TTL."""
         return self._get("address_ttl")
 
     @property
     def interface_set(self) -> list[maas.Interface]:
-        """Network interfaces."""
+        """The network interfaces of the device."""
         return self._get("interface_set")
 
     @property
     def node_type(self) -> int:
-        """What kind of node it is; 1 is a device."""
+        """The node type. Always 1 for a device."""
         return self._get("node_type")
 
     @property
     def node_type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `node_type`."""
         return self._get("node_type_name")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the device."""
         return self._get("resource_uri")
 
 
 class Devices(Calls):
-    """Devices: nodes that MAAS gives names and addresses, but does not install."""
+    """Manages devices, which get DNS names and IP addresses from MAAS but are not deployed by it."""
 
     __slots__ = ()
 
@@ -154,51 +154,56 @@ class Devices(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Device]:
-        """The devices that the filter lets through.
+        """Lists the devices that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Devices.list", {
             "hostname": hostname,
@@ -250,10 +255,10 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """One device.
+        """Gets a device.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -272,18 +277,18 @@ class Devices(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Adds a device with these MAC addresses. It belongs to the user.
+        """Registers a device with the given MAC addresses. You become its owner.
 
         Args:
-            hostname: The name. Default: one that MAAS invents.
-            description: Free text.
-            domain: The DNS domain, by name.
-            parent: The node that it belongs to and is deleted with, by system id.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The name of the device. Default: a name generated by MAAS.
+            description: A description of the device.
+            domain: The name of the DNS domain.
+            parent: The system ID of the parent node. Deleting the parent also deletes the device.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if another node has one of them.
+            `AlreadyExistsError` if another node has one of the MAC addresses.
         """
         return self._client.invoke("Devices.create", {
             "mac_addresses": mac_addresses,
@@ -307,20 +312,20 @@ class Devices(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Changes a device. It has to be the user's own, or the user an administrator.
+        """Updates a device. You must be its owner or an admin.
 
         Args:
-            hostname: The name without domain.
-            description: Free text. `None` clears it.
-            domain: The DNS domain, by name.
-            parent: The node that it belongs to and is deleted with, by system id. MAAS gives it another one, and never
-                takes it away. `None` clears it.
-            zone: The availability zone, by name.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            description: A description of the device. `None` clears it.
+            domain: The name of the DNS domain.
+            parent: The system ID of the parent node. Deleting the parent also deletes the device. MAAS can change the
+                parent but cannot clear it. `None` clears it.
+            zone: The name of the availability zone.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such device.
+            `NotFoundError` if the device does not exist.
         """
         return self._client.invoke("Devices.update", {
             "system_id": system_id,
@@ -339,10 +344,10 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a device. Answers whether there was one. Needs the owner or an administrator.
+        """Deletes a device. Returns whether it existed. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -356,10 +361,11 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the device. The result is a BSON document with the fields `lshw` and
+        `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -373,10 +379,10 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a device is switched; devices are not. Needs an administrator.
+        """Gets the power parameters of a device. MAAS does not control the power of devices. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -390,10 +396,10 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Gives the device the interfaces and links that it began with. Needs an administrator.
+        """Resets the device's interfaces and subnet links to their initial state. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -407,10 +413,10 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Gives the device the links that it began with. Needs an administrator.
+        """Resets the device's subnet links to their initial state. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -425,10 +431,11 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Sets notes under the older name of `Devices.set_workload_annotations`. Needs the owner or an administrator.
+        """Sets workload annotations through the older API name. See `Devices.set_workload_annotations`. Requires the
+        owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -443,11 +450,11 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Sets notes. Other notes stay; an empty value removes one. Needs the owner or an administrator. Needs version
-        3.0 or newer.
+        """Sets workload annotations on a device. Other annotations are kept, and an empty value removes a key. Requires
+        the owner or an administrator. Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -459,10 +466,10 @@ class Devices(Calls):
 
     @checked
     def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a device has this MAC address.
+        """Checks whether a device has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Devices.is_registered", {"mac_address": mac_address}, timeout)
 
@@ -474,16 +481,16 @@ class Devices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts devices into an availability zone. Needs an administrator.
+        """Moves devices to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Devices.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)
 
 
 class AsyncDevices(Calls):
-    """Devices: nodes that MAAS gives names and addresses, but does not install."""
+    """Manages devices, which get DNS names and IP addresses from MAAS but are not deployed by it."""
 
     __slots__ = ()
 
@@ -533,51 +540,56 @@ class AsyncDevices(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Device]:
-        """The devices that the filter lets through.
+        """Lists the devices that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Devices.list", {
             "hostname": hostname,
@@ -629,10 +641,10 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """One device.
+        """Gets a device.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -651,18 +663,18 @@ class AsyncDevices(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Adds a device with these MAC addresses. It belongs to the user.
+        """Registers a device with the given MAC addresses. You become its owner.
 
         Args:
-            hostname: The name. Default: one that MAAS invents.
-            description: Free text.
-            domain: The DNS domain, by name.
-            parent: The node that it belongs to and is deleted with, by system id.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The name of the device. Default: a name generated by MAAS.
+            description: A description of the device.
+            domain: The name of the DNS domain.
+            parent: The system ID of the parent node. Deleting the parent also deletes the device.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if another node has one of them.
+            `AlreadyExistsError` if another node has one of the MAC addresses.
         """
         return await self._client.invoke("Devices.create", {
             "mac_addresses": mac_addresses,
@@ -686,20 +698,20 @@ class AsyncDevices(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Changes a device. It has to be the user's own, or the user an administrator.
+        """Updates a device. You must be its owner or an admin.
 
         Args:
-            hostname: The name without domain.
-            description: Free text. `None` clears it.
-            domain: The DNS domain, by name.
-            parent: The node that it belongs to and is deleted with, by system id. MAAS gives it another one, and never
-                takes it away. `None` clears it.
-            zone: The availability zone, by name.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            description: A description of the device. `None` clears it.
+            domain: The name of the DNS domain.
+            parent: The system ID of the parent node. Deleting the parent also deletes the device. MAAS can change the
+                parent but cannot clear it. `None` clears it.
+            zone: The name of the availability zone.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such device.
+            `NotFoundError` if the device does not exist.
         """
         return await self._client.invoke("Devices.update", {
             "system_id": system_id,
@@ -718,10 +730,10 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a device. Answers whether there was one. Needs the owner or an administrator.
+        """Deletes a device. Returns whether it existed. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -735,10 +747,11 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the device. The result is a BSON document with the fields `lshw` and
+        `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -752,10 +765,10 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a device is switched; devices are not. Needs an administrator.
+        """Gets the power parameters of a device. MAAS does not control the power of devices. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -769,10 +782,10 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Gives the device the interfaces and links that it began with. Needs an administrator.
+        """Resets the device's interfaces and subnet links to their initial state. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -786,10 +799,10 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Gives the device the links that it began with. Needs an administrator.
+        """Resets the device's subnet links to their initial state. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -804,10 +817,11 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Sets notes under the older name of `Devices.set_workload_annotations`. Needs the owner or an administrator.
+        """Sets workload annotations through the older API name. See `Devices.set_workload_annotations`. Requires the
+        owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -822,11 +836,11 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Device:
-        """Sets notes. Other notes stay; an empty value removes one. Needs the owner or an administrator. Needs version
-        3.0 or newer.
+        """Sets workload annotations on a device. Other annotations are kept, and an empty value removes a key. Requires
+        the owner or an administrator. Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such device.
@@ -838,10 +852,10 @@ class AsyncDevices(Calls):
 
     @checked
     async def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a device has this MAC address.
+        """Checks whether a device has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Devices.is_registered", {"mac_address": mac_address}, timeout)
 
@@ -853,9 +867,9 @@ class AsyncDevices(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts devices into an availability zone. Needs an administrator.
+        """Moves devices to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Devices.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)

@@ -13,107 +13,107 @@ from .._native import KEEP, List
 
 
 class DhcpSnippet(Model):
-    """A piece of the DHCP server's configuration."""
+    """A DHCP snippet: a custom fragment of the DHCP server's configuration."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the DHCP snippet."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the DHCP snippet."""
         return self._get("name")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the DHCP snippet."""
         return self._get("description")
 
     @property
     def value(self) -> str:
-        """The text, as in `dhcpd.conf`."""
+        """The snippet content, in `dhcpd.conf` syntax."""
         return self._get("value")
 
     @property
     def enabled(self) -> bool:
-        """Whether it is used."""
+        """Whether the DHCP snippet is enabled."""
         return self._get("enabled")
 
     @property
     def global_snippet(self) -> bool:
-        """Whether it holds everywhere."""
+        """Whether the snippet applies globally instead of to one subnet or node."""
         return self._get("global_snippet")
 
     @property
     def subnet(self) -> maas.Subnet | None:
-        """The subnet that it is for."""
+        """The subnet that the snippet applies to."""
         return self._get("subnet")
 
     @property
     def node(self) -> maas.Machine | None:
-        """The machine that it is for."""
+        """The machine that the snippet applies to."""
         return self._get("node")
 
     @property
     def iprange(self) -> maas.IpRange | None:
-        """The range that it is for. MAAS up to 3.8 does not tell."""
+        """The IP range that the snippet applies to. MAAS 3.8 and older do not return it."""
         return self._get("iprange")
 
     @property
     def history(self) -> list[DhcpSnippetRevision]:
-        """Its texts, the newest first."""
+        """The revisions of the DHCP snippet, newest first."""
         return self._get("history")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the DHCP snippet."""
         return self._get("resource_uri")
 
 
 class DhcpSnippetRevision(Model):
-    """An earlier text of a snippet."""
+    """A revision of a DHCP snippet's content."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the revision."""
         return self._get("id")
 
     @property
     def value(self) -> str:
-        """The text."""
+        """The snippet content in this revision."""
         return self._get("value")
 
     @property
     def created(self) -> datetime | None:
-        """When it came."""
+        """When the revision was created."""
         return self._get("created")
 
 
 class DhcpSnippets(Calls):
-    """Pieces of the DHCP server's configuration."""
+    """Manages DHCP snippets, which are custom fragments of `dhcpd.conf`."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[DhcpSnippet]:
-        """All snippets.
+        """Lists all DHCP snippets.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("DhcpSnippets.list", {}, timeout)
 
     @checked
     def get(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> DhcpSnippet:
-        """One snippet.
+        """Gets a DHCP snippet.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dhcp snippet.
@@ -135,20 +135,20 @@ class DhcpSnippets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Creates a snippet with this text, as in `dhcpd.conf`. Needs an administrator.
+        """Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator.
 
         Args:
-            description: Free text.
-            enabled: Whether it is used. Default true.
-            node: The machine that it is for, by system id.
-            subnet: The subnet that it is for.
-            iprange: The range that it is for, by number, beside the range's subnet.
-            global_snippet: Whether it holds everywhere.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the DHCP snippet.
+            enabled: Whether the DHCP snippet is enabled. Default: true.
+            node: The system ID of the machine that the snippet applies to.
+            subnet: The subnet that the snippet applies to.
+            iprange: The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet.
+            global_snippet: Whether the snippet applies globally instead of to one subnet or node.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the DHCP server does not understand it.
+            `BadRequestError` if the DHCP server rejects the snippet.
         """
         return self._client.invoke("DhcpSnippets.create", {
             "name": name,
@@ -177,22 +177,22 @@ class DhcpSnippets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Changes a snippet. Needs an administrator. It is for the node or for the subnet that was given last; without
-        both it holds everywhere.
+        """Updates a DHCP snippet. Requires admin permissions. The snippet applies to the node or subnet that was set
+        most recently, or globally if it has neither.
 
         Args:
-            name: A new name.
-            value: A new text; the old one stays in its history.
-            description: Free text. `None` clears it.
-            enabled: Whether it is used.
-            node: The machine that it is for, by system id. `None` clears it.
-            subnet: The subnet that it is for. `None` clears it.
-            global_snippet: Whether it holds everywhere.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the DHCP snippet.
+            value: The new content. The previous content stays in the revision history.
+            description: A description of the DHCP snippet. `None` clears it.
+            enabled: Whether the DHCP snippet is enabled.
+            node: The system ID of the machine that the snippet applies to. `None` clears it.
+            subnet: The subnet that the snippet applies to. `None` clears it.
+            global_snippet: Whether the snippet applies globally instead of to one subnet or node.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such snippet, `BadRequestError` if the DHCP server does not understand it.
+            `NotFoundError` if the snippet does not exist. `BadRequestError` if the DHCP server rejects it.
         """
         return self._client.invoke("DhcpSnippets.update", {
             "dhcp_snippet": dhcp_snippet,
@@ -214,11 +214,11 @@ class DhcpSnippets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Goes back to an earlier text: to the revision of this number, or so many steps (`-1`). Needs an
-        administrator.
+        """Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
+        `-1`. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dhcp snippet.
@@ -227,10 +227,10 @@ class DhcpSnippets(Calls):
 
     @checked
     def delete(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a snippet. Answers whether there was one. Needs an administrator.
+        """Deletes a DHCP snippet. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dhcp snippet.
@@ -239,25 +239,25 @@ class DhcpSnippets(Calls):
 
 
 class AsyncDhcpSnippets(Calls):
-    """Pieces of the DHCP server's configuration."""
+    """Manages DHCP snippets, which are custom fragments of `dhcpd.conf`."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[DhcpSnippet]:
-        """All snippets.
+        """Lists all DHCP snippets.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("DhcpSnippets.list", {}, timeout)
 
     @checked
     async def get(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> DhcpSnippet:
-        """One snippet.
+        """Gets a DHCP snippet.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dhcp snippet.
@@ -279,20 +279,20 @@ class AsyncDhcpSnippets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Creates a snippet with this text, as in `dhcpd.conf`. Needs an administrator.
+        """Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator.
 
         Args:
-            description: Free text.
-            enabled: Whether it is used. Default true.
-            node: The machine that it is for, by system id.
-            subnet: The subnet that it is for.
-            iprange: The range that it is for, by number, beside the range's subnet.
-            global_snippet: Whether it holds everywhere.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the DHCP snippet.
+            enabled: Whether the DHCP snippet is enabled. Default: true.
+            node: The system ID of the machine that the snippet applies to.
+            subnet: The subnet that the snippet applies to.
+            iprange: The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet.
+            global_snippet: Whether the snippet applies globally instead of to one subnet or node.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the DHCP server does not understand it.
+            `BadRequestError` if the DHCP server rejects the snippet.
         """
         return await self._client.invoke("DhcpSnippets.create", {
             "name": name,
@@ -321,22 +321,22 @@ class AsyncDhcpSnippets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Changes a snippet. Needs an administrator. It is for the node or for the subnet that was given last; without
-        both it holds everywhere.
+        """Updates a DHCP snippet. Requires admin permissions. The snippet applies to the node or subnet that was set
+        most recently, or globally if it has neither.
 
         Args:
-            name: A new name.
-            value: A new text; the old one stays in its history.
-            description: Free text. `None` clears it.
-            enabled: Whether it is used.
-            node: The machine that it is for, by system id. `None` clears it.
-            subnet: The subnet that it is for. `None` clears it.
-            global_snippet: Whether it holds everywhere.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the DHCP snippet.
+            value: The new content. The previous content stays in the revision history.
+            description: A description of the DHCP snippet. `None` clears it.
+            enabled: Whether the DHCP snippet is enabled.
+            node: The system ID of the machine that the snippet applies to. `None` clears it.
+            subnet: The subnet that the snippet applies to. `None` clears it.
+            global_snippet: Whether the snippet applies globally instead of to one subnet or node.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such snippet, `BadRequestError` if the DHCP server does not understand it.
+            `NotFoundError` if the snippet does not exist. `BadRequestError` if the DHCP server rejects it.
         """
         return await self._client.invoke("DhcpSnippets.update", {
             "dhcp_snippet": dhcp_snippet,
@@ -358,11 +358,11 @@ class AsyncDhcpSnippets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Goes back to an earlier text: to the revision of this number, or so many steps (`-1`). Needs an
-        administrator.
+        """Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
+        `-1`. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dhcp snippet.
@@ -371,10 +371,10 @@ class AsyncDhcpSnippets(Calls):
 
     @checked
     async def delete(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a snippet. Answers whether there was one. Needs an administrator.
+        """Deletes a DHCP snippet. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dhcp snippet.

@@ -13,33 +13,33 @@ from .._native import List
 
 
 class Discovery(Model):
-    """A neighbour: something that a rack controller saw on the network."""
+    """A host (neighbour) that a rack controller observed on the network."""
 
     __slots__ = ()
 
     @property
     def discovery_id(self) -> str:
-        """The key, made of address and MAC address."""
+        """The ID of the discovery, derived from its IP and MAC addresses."""
         return self._get("discovery_id")
 
     @property
     def ip(self) -> str:
-        """The address."""
+        """The observed IP address."""
         return self._get("ip")
 
     @property
     def mac_address(self) -> str:
-        """The MAC address."""
+        """The observed MAC address."""
         return self._get("mac_address")
 
     @property
     def mac_organization(self) -> str | None:
-        """Who made the card, as its MAC address tells."""
+        """The NIC vendor, derived from the MAC address."""
         return self._get("mac_organization")
 
     @property
     def hostname(self) -> str | None:
-        """The name, if it reported one."""
+        """The hostname, if the host announced one."""
         return self._get("hostname")
 
     @property
@@ -49,43 +49,43 @@ class Discovery(Model):
 
     @property
     def vid(self) -> int | None:
-        """The VLAN's tag on the wire."""
+        """The 802.1Q VLAN ID (VID)."""
         return self._get("vid")
 
     @property
     def last_seen(self) -> datetime | None:
-        """When it was last seen."""
+        """When the host was last observed."""
         return self._get("last_seen")
 
     @property
     def observer(self) -> Observer:
-        """Who saw it."""
+        """The rack controller interface that observed the host."""
         return self._get("observer")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the discovery."""
         return self._get("resource_uri")
 
 
 class Observer(Model):
-    """The interface of a rack controller that saw something."""
+    """The rack controller interface that observed a host."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The rack controller's system id."""
+        """The system ID of the rack controller."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The rack controller's name."""
+        """The hostname of the rack controller."""
         return self._get("hostname")
 
     @property
     def interface_id(self) -> int:
-        """The interface's number."""
+        """The ID of the interface."""
         return self._get("interface_id")
 
     @property
@@ -95,66 +95,66 @@ class Observer(Model):
 
 
 class ScanResult(Model):
-    """How a search of the network began."""
+    """The result of starting a network scan."""
 
     __slots__ = ()
 
     @property
     def result(self) -> str:
-        """The outcome in words."""
+        """A human-readable summary of the result."""
         return self._get("result")
 
     @property
     def scan_attempted_on(self) -> list[maas.Reference]:
-        """The rack controllers that were asked."""
+        """The rack controllers that were asked to scan."""
         return self._get("scan_attempted_on")
 
     @property
     def scan_started_on(self) -> list[maas.Reference]:
-        """Those that began."""
+        """The rack controllers that started the scan."""
         return self._get("scan_started_on")
 
     @property
     def scan_failed_on(self) -> list[maas.Reference]:
-        """Those that refused."""
+        """The rack controllers that failed to start the scan."""
         return self._get("scan_failed_on")
 
     @property
     def failed_to_connect_to(self) -> list[maas.Reference]:
-        """Those that cannot be reached."""
+        """The rack controllers that were unreachable."""
         return self._get("failed_to_connect_to")
 
     @property
     def rpc_call_timed_out_on(self) -> list[maas.Reference]:
-        """Those that did not answer in time."""
+        """The rack controllers that did not respond in time."""
         return self._get("rpc_call_timed_out_on")
 
     @property
     def failures(self) -> list[str]:
-        """What went wrong."""
+        """The error messages from the rack controllers."""
         return self._get("failures")
 
 
 class Discoveries(Calls):
-    """What rack controllers saw on the network."""
+    """Manages network discovery, which records hosts that rack controllers observe."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Everything that was seen.
+        """Lists all discovered hosts.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Discoveries.list", {}, timeout)
 
     @checked
     def get(self, discovery: str | Discovery, *, timeout: float | timedelta | None = None) -> Discovery:
-        """One neighbour.
+        """Gets a discovered host.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such discovery.
@@ -163,28 +163,28 @@ class Discoveries(Calls):
 
     @checked
     def by_unknown_ip(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Neighbours whose address MAAS does not know.
+        """Lists discovered hosts whose IP address is unknown to MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Discoveries.by_unknown_ip", {}, timeout)
 
     @checked
     def by_unknown_mac(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Neighbours whose MAC address MAAS does not know.
+        """Lists discovered hosts whose MAC address is unknown to MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Discoveries.by_unknown_mac", {}, timeout)
 
     @checked
     def by_unknown_ip_and_mac(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Neighbours of which MAAS knows neither.
+        """Lists discovered hosts whose IP and MAC addresses are both unknown to MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Discoveries.by_unknown_ip_and_mac", {}, timeout)
 
@@ -198,17 +198,17 @@ class Discoveries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Forgets what was seen. Needs an administrator.
+        """Clears discovery data. Requires an administrator.
 
         Args:
-            mdns: Names that mDNS reported.
-            neighbours: Neighbours.
-            all: Both.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            mdns: Whether to clear hostnames learned through mDNS.
+            neighbours: Whether to clear observed neighbours.
+            all: Whether to clear both mDNS hostnames and neighbours.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if nothing is chosen.
+            `BadRequestError` if no option is set.
         """
         self._client.invoke("Discoveries.clear", {
             "mdns": mdns,
@@ -219,10 +219,10 @@ class Discoveries(Calls):
 
     @checked
     def delete(self, mac_address: str, ip: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Forgets one neighbour. Answers whether there was one.
+        """Deletes one discovered host. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Discoveries.delete", {"mac_address": mac_address, "ip": ip}, timeout)
 
@@ -238,16 +238,17 @@ class Discoveries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ScanResult:
-        """Lets the rack controllers search the network. It goes on after the answer. Needs an administrator.
+        """Starts a network scan on the rack controllers. Returns while the scan is still running. Requires an
+        administrator.
 
         Args:
-            cidr: The networks, e.g. `10.10.0.0/24`. Default: all where active discovery is on.
-            force: Whether to search without any network given, which means all of them.
-            always_use_ping: Whether to use `ping` although `nmap` is there.
-            slow: Whether to go slowly, for weak switches.
-            threads: How many searches run at once.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cidr: The CIDRs to scan, such as `10.10.0.0/24`. Default: all subnets with active discovery enabled.
+            force: Whether to scan all networks when no CIDR is given.
+            always_use_ping: Whether to use `ping` even if `nmap` is installed.
+            slow: Whether to scan slowly, to reduce the load on network switches.
+            threads: The number of concurrent scan threads.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if no network is given and `force` is not set.
@@ -263,25 +264,25 @@ class Discoveries(Calls):
 
 
 class AsyncDiscoveries(Calls):
-    """What rack controllers saw on the network."""
+    """Manages network discovery, which records hosts that rack controllers observe."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Everything that was seen.
+        """Lists all discovered hosts.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Discoveries.list", {}, timeout)
 
     @checked
     async def get(self, discovery: str | Discovery, *, timeout: float | timedelta | None = None) -> Discovery:
-        """One neighbour.
+        """Gets a discovered host.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such discovery.
@@ -290,28 +291,28 @@ class AsyncDiscoveries(Calls):
 
     @checked
     async def by_unknown_ip(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Neighbours whose address MAAS does not know.
+        """Lists discovered hosts whose IP address is unknown to MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Discoveries.by_unknown_ip", {}, timeout)
 
     @checked
     async def by_unknown_mac(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Neighbours whose MAC address MAAS does not know.
+        """Lists discovered hosts whose MAC address is unknown to MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Discoveries.by_unknown_mac", {}, timeout)
 
     @checked
     async def by_unknown_ip_and_mac(self, *, timeout: float | timedelta | None = None) -> List[Discovery]:
-        """Neighbours of which MAAS knows neither.
+        """Lists discovered hosts whose IP and MAC addresses are both unknown to MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Discoveries.by_unknown_ip_and_mac", {}, timeout)
 
@@ -325,17 +326,17 @@ class AsyncDiscoveries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Forgets what was seen. Needs an administrator.
+        """Clears discovery data. Requires an administrator.
 
         Args:
-            mdns: Names that mDNS reported.
-            neighbours: Neighbours.
-            all: Both.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            mdns: Whether to clear hostnames learned through mDNS.
+            neighbours: Whether to clear observed neighbours.
+            all: Whether to clear both mDNS hostnames and neighbours.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if nothing is chosen.
+            `BadRequestError` if no option is set.
         """
         await self._client.invoke("Discoveries.clear", {
             "mdns": mdns,
@@ -346,10 +347,10 @@ class AsyncDiscoveries(Calls):
 
     @checked
     async def delete(self, mac_address: str, ip: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Forgets one neighbour. Answers whether there was one.
+        """Deletes one discovered host. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Discoveries.delete", {"mac_address": mac_address, "ip": ip}, timeout)
 
@@ -365,16 +366,17 @@ class AsyncDiscoveries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ScanResult:
-        """Lets the rack controllers search the network. It goes on after the answer. Needs an administrator.
+        """Starts a network scan on the rack controllers. Returns while the scan is still running. Requires an
+        administrator.
 
         Args:
-            cidr: The networks, e.g. `10.10.0.0/24`. Default: all where active discovery is on.
-            force: Whether to search without any network given, which means all of them.
-            always_use_ping: Whether to use `ping` although `nmap` is there.
-            slow: Whether to go slowly, for weak switches.
-            threads: How many searches run at once.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cidr: The CIDRs to scan, such as `10.10.0.0/24`. Default: all subnets with active discovery enabled.
+            force: Whether to scan all networks when no CIDR is given.
+            always_use_ping: Whether to use `ping` even if `nmap` is installed.
+            slow: Whether to scan slowly, to reduce the load on network switches.
+            threads: The number of concurrent scan threads.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if no network is given and `force` is not set.

@@ -13,43 +13,43 @@ from .._native import ANY, List
 
 
 class DnsRecord(Model):
-    """A record in DNS that is no address, such as `CNAME`, `MX`, `SRV` or `TXT`."""
+    """A DNS record other than an address record, such as `CNAME`, `MX`, `SRV` or `TXT`."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the DNS record."""
         return self._get("id")
 
     @property
     def fqdn(self) -> str:
-        """The name with its domain."""
+        """The fully qualified domain name."""
         return self._get("fqdn")
 
     @property
     def rrtype(self) -> str:
-        """The type."""
+        """The record type, such as `CNAME` or `TXT`."""
         return self._get("rrtype")
 
     @property
     def rrdata(self) -> str:
-        """The data."""
+        """The record data."""
         return self._get("rrdata")
 
     @property
     def ttl(self) -> int | None:
-        """The time to live, in seconds; `None` for the domain's."""
+        """The TTL, in seconds. `None` means the domain's TTL."""
         return self._get("ttl")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the DNS record."""
         return self._get("resource_uri")
 
 
 class DnsRecords(Calls):
-    """Records in DNS that are no addresses."""
+    """Manages DNS records other than address records, such as CNAME, MX, SRV and TXT."""
 
     __slots__ = ()
 
@@ -64,18 +64,18 @@ class DnsRecords(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[DnsRecord]:
-        """The records that the filter lets through.
+        """Lists the DNS records that match the filter.
 
         Args:
-            fqdn: The name with its domain.
-            domain: The domain, by name.
-            name: The name without its domain.
-            rrtype: The type.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            fqdn: Only records with this fully qualified domain name.
+            domain: Only records in the domain with this name.
+            name: Only records with this name, without the domain.
+            rrtype: Only records of this type, such as `CNAME`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such domain.
+            `NotFoundError` if the domain does not exist.
         """
         return self._client.invoke("DnsRecords.list", {
             "fqdn": fqdn,
@@ -87,10 +87,10 @@ class DnsRecords(Calls):
 
     @checked
     def get(self, dns_record: int | DnsRecord, *, timeout: float | timedelta | None = None) -> DnsRecord:
-        """One record.
+        """Gets a DNS record.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns record.
@@ -107,14 +107,13 @@ class DnsRecords(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> DnsRecord:
-        """Creates a record: name with domain, type, data, and perhaps a time to live in seconds. Needs an
-        administrator.
+        """Creates a DNS record. `ttl` is optional and in seconds. Requires admin permissions.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the data does not fit the type, `NotFoundError` if there is no such domain.
+            `BadRequestError` if the data is invalid for the record type. `NotFoundError` if the domain does not exist.
         """
         return self._client.invoke("DnsRecords.create", {
             "fqdn": fqdn,
@@ -134,14 +133,14 @@ class DnsRecords(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DnsRecord:
-        """Changes a record. Needs an administrator.
+        """Updates a DNS record. Requires an administrator.
 
         Args:
-            rrtype: The type.
-            rrdata: The data.
-            ttl: The time to live, in seconds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            rrtype: The record type, such as `CNAME` or `TXT`.
+            rrdata: The record data.
+            ttl: The TTL, in seconds.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns record.
@@ -156,10 +155,10 @@ class DnsRecords(Calls):
 
     @checked
     def delete(self, dns_record: int | DnsRecord, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a record. Answers whether there was one. Needs an administrator.
+        """Deletes a DNS record. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns record.
@@ -168,7 +167,7 @@ class DnsRecords(Calls):
 
 
 class AsyncDnsRecords(Calls):
-    """Records in DNS that are no addresses."""
+    """Manages DNS records other than address records, such as CNAME, MX, SRV and TXT."""
 
     __slots__ = ()
 
@@ -183,18 +182,18 @@ class AsyncDnsRecords(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[DnsRecord]:
-        """The records that the filter lets through.
+        """Lists the DNS records that match the filter.
 
         Args:
-            fqdn: The name with its domain.
-            domain: The domain, by name.
-            name: The name without its domain.
-            rrtype: The type.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            fqdn: Only records with this fully qualified domain name.
+            domain: Only records in the domain with this name.
+            name: Only records with this name, without the domain.
+            rrtype: Only records of this type, such as `CNAME`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such domain.
+            `NotFoundError` if the domain does not exist.
         """
         return await self._client.invoke("DnsRecords.list", {
             "fqdn": fqdn,
@@ -206,10 +205,10 @@ class AsyncDnsRecords(Calls):
 
     @checked
     async def get(self, dns_record: int | DnsRecord, *, timeout: float | timedelta | None = None) -> DnsRecord:
-        """One record.
+        """Gets a DNS record.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns record.
@@ -226,14 +225,13 @@ class AsyncDnsRecords(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> DnsRecord:
-        """Creates a record: name with domain, type, data, and perhaps a time to live in seconds. Needs an
-        administrator.
+        """Creates a DNS record. `ttl` is optional and in seconds. Requires admin permissions.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the data does not fit the type, `NotFoundError` if there is no such domain.
+            `BadRequestError` if the data is invalid for the record type. `NotFoundError` if the domain does not exist.
         """
         return await self._client.invoke("DnsRecords.create", {
             "fqdn": fqdn,
@@ -253,14 +251,14 @@ class AsyncDnsRecords(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DnsRecord:
-        """Changes a record. Needs an administrator.
+        """Updates a DNS record. Requires an administrator.
 
         Args:
-            rrtype: The type.
-            rrdata: The data.
-            ttl: The time to live, in seconds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            rrtype: The record type, such as `CNAME` or `TXT`.
+            rrdata: The record data.
+            ttl: The TTL, in seconds.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns record.
@@ -275,10 +273,10 @@ class AsyncDnsRecords(Calls):
 
     @checked
     async def delete(self, dns_record: int | DnsRecord, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a record. Answers whether there was one. Needs an administrator.
+        """Deletes a DNS record. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns record.

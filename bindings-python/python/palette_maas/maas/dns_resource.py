@@ -13,89 +13,89 @@ from .._native import ANY, KEEP, List
 
 
 class DnsResource(Model):
-    """A name in DNS."""
+    """A DNS resource: a DNS name with its IP addresses and other records."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number; -1 if MAAS made it for a machine."""
+        """The ID of the DNS resource, or -1 if MAAS generated the name for a machine."""
         return self._get("id")
 
     @property
     def fqdn(self) -> str:
-        """The name with its domain."""
+        """The fully qualified domain name."""
         return self._get("fqdn")
 
     @property
     def address_ttl(self) -> int | None:
-        """The time to live of its addresses, in seconds; `None` for the domain's."""
+        """The TTL of the address records, in seconds. `None` means the domain's TTL."""
         return self._get("address_ttl")
 
     @property
     def ip_addresses(self) -> list[maas.IpAddress]:
-        """Its addresses."""
+        """The IP addresses that the name resolves to."""
         return self._get("ip_addresses")
 
     @property
     def resource_records(self) -> list[ResourceRecord]:
-        """Its other records."""
+        """The records other than address records."""
         return self._get("resource_records")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the DNS resource."""
         return self._get("resource_uri")
 
 
 class ResourceRecord(Model):
-    """A record of a name."""
+    """A DNS record that belongs to a DNS resource."""
 
     __slots__ = ()
 
     @property
     def rrtype(self) -> str:
-        """The type, e.g. `A`, `CNAME` or `TXT`."""
+        """The record type, such as `A`, `CNAME` or `TXT`."""
         return self._get("rrtype")
 
     @property
     def rrdata(self) -> str:
-        """The data."""
+        """The record data."""
         return self._get("rrdata")
 
     @property
     def ttl(self) -> int | None:
-        """The time to live, in seconds; `None` for the domain's."""
+        """The TTL, in seconds. `None` means the domain's TTL."""
         return self._get("ttl")
 
     @property
     def system_id(self) -> str | None:
-        """The system id of the node that the name belongs to."""
+        """The system ID of the node that the name belongs to."""
         return self._get("system_id")
 
     @property
     def node_type(self) -> int | None:
-        """What kind of node that is; 0 is a machine."""
+        """The type of the node that the name belongs to. 0 is a machine."""
         return self._get("node_type")
 
     @property
     def user_id(self) -> int | None:
-        """The number of the user who reserved the address."""
+        """The ID of the user who reserved the IP address."""
         return self._get("user_id")
 
     @property
     def dnsresource_id(self) -> int | None:
-        """The number of the name."""
+        """The ID of the DNS resource."""
         return self._get("dnsresource_id")
 
     @property
     def dnsdata_id(self) -> int | None:
-        """The number of the record."""
+        """The ID of the DNS record."""
         return self._get("dnsdata_id")
 
 
 class DnsResources(Calls):
-    """Names in DNS and the addresses they lead to."""
+    """Manages DNS resources, which map DNS names to IP addresses."""
 
     __slots__ = ()
 
@@ -111,19 +111,19 @@ class DnsResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[DnsResource]:
-        """The names that the filter lets through.
+        """Lists the DNS resources that match the filter.
 
         Args:
-            fqdn: The name with its domain.
-            domain: The domain, by name.
-            name: The name without its domain.
-            rrtype: Those with a record of this type.
-            all: Whether to list the names of machines as well.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            fqdn: Only the resource with this fully qualified domain name.
+            domain: Only resources in the domain with this name.
+            name: Only resources with this name, without the domain.
+            rrtype: Only resources that have a record of this type.
+            all: Whether to include the names that MAAS generates for machines.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such domain.
+            `NotFoundError` if the domain does not exist.
         """
         return self._client.invoke("DnsResources.list", {
             "fqdn": fqdn,
@@ -136,10 +136,10 @@ class DnsResources(Calls):
 
     @checked
     def get(self, dns_resource: int | DnsResource, *, timeout: float | timedelta | None = None) -> DnsResource:
-        """One name.
+        """Gets a DNS resource.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns resource.
@@ -156,16 +156,17 @@ class DnsResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DnsResource:
-        """Creates a name, e.g. `www.example.com` or `*.example.com`, with its addresses. Needs an administrator.
+        """Creates a DNS name, such as `www.example.com` or `*.example.com`, with its IP addresses. Requires admin
+        permissions.
 
         Args:
-            ip_addresses: Its addresses.
-            address_ttl: The time to live of its addresses, in seconds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            ip_addresses: The IP addresses that the name resolves to.
+            address_ttl: The TTL of the address records, in seconds.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such domain.
+            `NotFoundError` if the domain does not exist.
         """
         return self._client.invoke("DnsResources.create", {
             "fqdn": fqdn,
@@ -185,14 +186,14 @@ class DnsResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DnsResource:
-        """Changes a name. Needs an administrator.
+        """Updates a DNS resource. Requires an administrator.
 
         Args:
-            fqdn: The name with its domain.
-            ip_addresses: Its addresses.
-            address_ttl: The time to live of its addresses, in seconds. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            fqdn: The new fully qualified domain name.
+            ip_addresses: The IP addresses that the name resolves to.
+            address_ttl: The TTL of the address records, in seconds. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns resource.
@@ -207,10 +208,10 @@ class DnsResources(Calls):
 
     @checked
     def delete(self, dns_resource: int | DnsResource, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a name with its records. Answers whether there was one. Needs an administrator.
+        """Deletes a DNS resource and its records. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns resource.
@@ -219,7 +220,7 @@ class DnsResources(Calls):
 
 
 class AsyncDnsResources(Calls):
-    """Names in DNS and the addresses they lead to."""
+    """Manages DNS resources, which map DNS names to IP addresses."""
 
     __slots__ = ()
 
@@ -235,19 +236,19 @@ class AsyncDnsResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[DnsResource]:
-        """The names that the filter lets through.
+        """Lists the DNS resources that match the filter.
 
         Args:
-            fqdn: The name with its domain.
-            domain: The domain, by name.
-            name: The name without its domain.
-            rrtype: Those with a record of this type.
-            all: Whether to list the names of machines as well.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            fqdn: Only the resource with this fully qualified domain name.
+            domain: Only resources in the domain with this name.
+            name: Only resources with this name, without the domain.
+            rrtype: Only resources that have a record of this type.
+            all: Whether to include the names that MAAS generates for machines.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such domain.
+            `NotFoundError` if the domain does not exist.
         """
         return await self._client.invoke("DnsResources.list", {
             "fqdn": fqdn,
@@ -260,10 +261,10 @@ class AsyncDnsResources(Calls):
 
     @checked
     async def get(self, dns_resource: int | DnsResource, *, timeout: float | timedelta | None = None) -> DnsResource:
-        """One name.
+        """Gets a DNS resource.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns resource.
@@ -280,16 +281,17 @@ class AsyncDnsResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DnsResource:
-        """Creates a name, e.g. `www.example.com` or `*.example.com`, with its addresses. Needs an administrator.
+        """Creates a DNS name, such as `www.example.com` or `*.example.com`, with its IP addresses. Requires admin
+        permissions.
 
         Args:
-            ip_addresses: Its addresses.
-            address_ttl: The time to live of its addresses, in seconds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            ip_addresses: The IP addresses that the name resolves to.
+            address_ttl: The TTL of the address records, in seconds.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such domain.
+            `NotFoundError` if the domain does not exist.
         """
         return await self._client.invoke("DnsResources.create", {
             "fqdn": fqdn,
@@ -309,14 +311,14 @@ class AsyncDnsResources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DnsResource:
-        """Changes a name. Needs an administrator.
+        """Updates a DNS resource. Requires an administrator.
 
         Args:
-            fqdn: The name with its domain.
-            ip_addresses: Its addresses.
-            address_ttl: The time to live of its addresses, in seconds. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            fqdn: The new fully qualified domain name.
+            ip_addresses: The IP addresses that the name resolves to.
+            address_ttl: The TTL of the address records, in seconds. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns resource.
@@ -331,10 +333,10 @@ class AsyncDnsResources(Calls):
 
     @checked
     async def delete(self, dns_resource: int | DnsResource, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a name with its records. Answers whether there was one. Needs an administrator.
+        """Deletes a DNS resource and its records. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such dns resource.

@@ -18,60 +18,60 @@ class Domain(Model):
 
     @property
     def id(self) -> int:
-        """The number. The default domain has 0."""
+        """The ID of the domain. The default domain has ID 0."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the domain."""
         return self._get("name")
 
     @property
     def ttl(self) -> int | None:
-        """The time to live of its records, in seconds; `None` for the server's default."""
+        """The default TTL of the domain's records, in seconds. `None` means the MAAS default."""
         return self._get("ttl")
 
     @property
     def authoritative(self) -> bool:
-        """Whether MAAS answers for it."""
+        """Whether MAAS is authoritative for the domain."""
         return self._get("authoritative")
 
     @property
     def resource_record_count(self) -> int:
-        """How many records it has."""
+        """The number of DNS records in the domain."""
         return self._get("resource_record_count")
 
     @property
     def is_default(self) -> bool:
-        """Whether new machines come into it."""
+        """Whether this is the default domain for new machines."""
         return self._get("is_default")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the domain."""
         return self._get("resource_uri")
 
 
 class Domains(Calls):
-    """DNS domains. One is named by its number or its name."""
+    """Manages DNS domains. Identify a domain by ID or name."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Domain]:
-        """All domains.
+        """Lists all domains.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Domains.list", {}, timeout)
 
     @checked
     def get(self, domain: int | str | Domain, *, timeout: float | timedelta | None = None) -> Domain:
-        """One domain.
+        """Gets a domain.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such domain.
@@ -89,17 +89,17 @@ class Domains(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Domain:
-        """Creates a domain. Needs an administrator.
+        """Creates a domain. Requires an administrator.
 
         Args:
-            authoritative: Whether MAAS answers for it. Default true.
-            ttl: The time to live of its records, in seconds.
-            forward_dns_servers: The servers that are asked instead, if MAAS does not answer for it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            authoritative: Whether MAAS is authoritative for the domain. Default: true.
+            ttl: The default TTL of the domain's records, in seconds.
+            forward_dns_servers: The DNS servers to forward queries to if MAAS is not authoritative for the domain.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if there is one of this name.
+            `AlreadyExistsError` if the name is in use.
         """
         return self._client.invoke("Domains.create", {
             "name": name,
@@ -121,16 +121,17 @@ class Domains(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Domain:
-        """Changes a domain. Needs an administrator.
+        """Updates a domain. Requires an administrator.
 
         Args:
-            name: A new name.
-            authoritative: Whether MAAS answers for it.
-            ttl: The time to live of its records, in seconds; cleared, the server's default. `None` clears it.
-            forward_dns_servers: More servers that are asked instead, if MAAS does not answer for it. MAAS takes none
-                away. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the domain.
+            authoritative: Whether MAAS is authoritative for the domain.
+            ttl: The default TTL of the domain's records, in seconds. Clear it to use the MAAS default. `None` clears
+                it.
+            forward_dns_servers: DNS servers to add as forwarders, used if MAAS is not authoritative for the domain.
+                MAAS cannot remove forwarders. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such domain.
@@ -146,10 +147,10 @@ class Domains(Calls):
 
     @checked
     def set_default(self, domain: int | str | Domain, *, timeout: float | timedelta | None = None) -> Domain:
-        """Lets new machines come into this domain. Needs an administrator.
+        """Sets the default domain for new machines. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such domain.
@@ -158,49 +159,49 @@ class Domains(Calls):
 
     @checked
     def set_serial(self, serial: int, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the serial number that all zones have next. Needs an administrator.
+        """Sets the next SOA serial number for all DNS zones. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is not between 1 and 4294967295.
+            `BadRequestError` if the serial number is not between 1 and 4294967295.
         """
         self._client.invoke("Domains.set_serial", {"serial": serial}, timeout)
 
     @checked
     def delete(self, domain: int | str | Domain, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a domain without records. Answers whether there was one. Needs an administrator.
+        """Deletes a domain that has no records. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` for the default domain, `ServerError` if it still has records.
+            `BadRequestError` if the domain is the default domain. `ServerError` if it still has records.
         """
         return self._client.invoke("Domains.delete", {"domain": domain}, timeout)
 
 
 class AsyncDomains(Calls):
-    """DNS domains. One is named by its number or its name."""
+    """Manages DNS domains. Identify a domain by ID or name."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Domain]:
-        """All domains.
+        """Lists all domains.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Domains.list", {}, timeout)
 
     @checked
     async def get(self, domain: int | str | Domain, *, timeout: float | timedelta | None = None) -> Domain:
-        """One domain.
+        """Gets a domain.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such domain.
@@ -218,17 +219,17 @@ class AsyncDomains(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Domain:
-        """Creates a domain. Needs an administrator.
+        """Creates a domain. Requires an administrator.
 
         Args:
-            authoritative: Whether MAAS answers for it. Default true.
-            ttl: The time to live of its records, in seconds.
-            forward_dns_servers: The servers that are asked instead, if MAAS does not answer for it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            authoritative: Whether MAAS is authoritative for the domain. Default: true.
+            ttl: The default TTL of the domain's records, in seconds.
+            forward_dns_servers: The DNS servers to forward queries to if MAAS is not authoritative for the domain.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if there is one of this name.
+            `AlreadyExistsError` if the name is in use.
         """
         return await self._client.invoke("Domains.create", {
             "name": name,
@@ -250,16 +251,17 @@ class AsyncDomains(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Domain:
-        """Changes a domain. Needs an administrator.
+        """Updates a domain. Requires an administrator.
 
         Args:
-            name: A new name.
-            authoritative: Whether MAAS answers for it.
-            ttl: The time to live of its records, in seconds; cleared, the server's default. `None` clears it.
-            forward_dns_servers: More servers that are asked instead, if MAAS does not answer for it. MAAS takes none
-                away. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the domain.
+            authoritative: Whether MAAS is authoritative for the domain.
+            ttl: The default TTL of the domain's records, in seconds. Clear it to use the MAAS default. `None` clears
+                it.
+            forward_dns_servers: DNS servers to add as forwarders, used if MAAS is not authoritative for the domain.
+                MAAS cannot remove forwarders. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such domain.
@@ -275,10 +277,10 @@ class AsyncDomains(Calls):
 
     @checked
     async def set_default(self, domain: int | str | Domain, *, timeout: float | timedelta | None = None) -> Domain:
-        """Lets new machines come into this domain. Needs an administrator.
+        """Sets the default domain for new machines. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such domain.
@@ -287,24 +289,24 @@ class AsyncDomains(Calls):
 
     @checked
     async def set_serial(self, serial: int, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the serial number that all zones have next. Needs an administrator.
+        """Sets the next SOA serial number for all DNS zones. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is not between 1 and 4294967295.
+            `BadRequestError` if the serial number is not between 1 and 4294967295.
         """
         await self._client.invoke("Domains.set_serial", {"serial": serial}, timeout)
 
     @checked
     async def delete(self, domain: int | str | Domain, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a domain without records. Answers whether there was one. Needs an administrator.
+        """Deletes a domain that has no records. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` for the default domain, `ServerError` if it still has records.
+            `BadRequestError` if the domain is the default domain. `ServerError` if it still has records.
         """
         return await self._client.invoke("Domains.delete", {"domain": domain}, timeout)

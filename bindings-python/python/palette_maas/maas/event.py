@@ -14,33 +14,33 @@ from . import _by_hand
 
 
 class Event(_by_hand.Event):
-    """Something that happened."""
+    """An entry in the MAAS event log."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number; later events have larger ones."""
+        """The ID of the event. IDs increase over time."""
         return self._get("id")
 
     @property
     def kind(self) -> str:
-        """The type, e.g. `Deployed` or `Node changed status`."""
+        """The event type, such as `Deployed` or `Node changed status`."""
         return self._get("kind")
 
     @property
     def level(self) -> str:
-        """`DEBUG`, `INFO`, `WARNING`, `ERROR`, `CRITICAL` or `AUDIT`."""
+        """The log level: `DEBUG`, `INFO`, `WARNING`, `ERROR`, `CRITICAL` or `AUDIT`."""
         return self._get("level")
 
     @property
     def description(self) -> str:
-        """What happened, in words; may be empty."""
+        """The event message. May be empty."""
         return self._get("description")
 
     @property
     def node(self) -> str:
-        """The system id of the node; empty if there is none."""
+        """The system ID of the node. Empty if the event is not about a node."""
         return self._get("node")
 
     @property
@@ -50,12 +50,12 @@ class Event(_by_hand.Event):
 
     @property
     def username(self) -> str:
-        """The user who caused it."""
+        """The user who caused the event."""
         return self._get("username")
 
     @property
     def created(self) -> datetime | None:
-        """When."""
+        """When the event occurred."""
         return self._get("created")
 
     @other_name
@@ -65,33 +65,33 @@ class Event(_by_hand.Event):
 
 
 class EventPage(_by_hand.EventPage):
-    """Some events, the newest first."""
+    """One page of events, newest first."""
 
     __slots__ = ()
 
     @property
     def count(self) -> int:
-        """How many there are on this page."""
+        """The number of events on this page."""
         return self._get("count")
 
     @property
     def events(self) -> list[Event]:
-        """The events."""
+        """The events on this page, newest first."""
         return self._get("events")
 
     @property
     def next_uri(self) -> str | None:
-        """Where newer ones are; never empty."""
+        """The URI of the page with newer events. Always set."""
         return self._get("next_uri")
 
     @property
     def prev_uri(self) -> str | None:
-        """Where older ones are; `None` at the end."""
+        """The URI of the page with older events. `None` on the last page."""
         return self._get("prev_uri")
 
 
 class Events(Calls):
-    """Events: what happened to machines."""
+    """Queries the MAAS event log."""
 
     __slots__ = ()
 
@@ -112,22 +112,24 @@ class Events(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> EventPage:
-        """One page of events, the newest first. It costs the server some 10 ms, so a cursor (`after` the largest number
-        seen so far) is a cheap way to learn of changes.
+        """Gets one page of events, newest first.
+
+        A query takes MAAS about 10 ms. To poll cheaply for changes, set `after` to the highest event ID that you
+        have seen.
 
         Args:
-            hostname: The node's hostname.
-            system_id: The node's system id.
-            mac_address: The MAC address of any interface of the node.
-            zone: The availability zone, by name.
-            agent_name: The name that was given when the machine was allocated.
-            owner: The user who caused it.
-            level: This level or above. Default `INFO`.
-            limit: At most so many. Default 100, at most 1000.
-            after: Only events with a larger number.
-            before: Only events with a smaller number.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only events for nodes with these hostnames.
+            system_id: Only events for nodes with these system IDs.
+            mac_address: Only events for nodes that have one of these MAC addresses.
+            zone: Only events for nodes in these availability zones.
+            agent_name: Only events for machines that were allocated with this agent name.
+            owner: Only events caused by this user.
+            level: Minimum log level. Default: `INFO`.
+            limit: Maximum number of events to return, up to 1000. Default: 100.
+            after: Only events with an ID greater than this.
+            before: Only events with an ID less than this.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for an unknown level or a limit above 1000.
@@ -163,24 +165,24 @@ class Events(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Event]:
-        """The newest events that the filter lets through: a page of them.
+        """Lists the newest events that match the filter. Returns only the first page.
 
         Args:
-            hostname: The node's hostname.
-            system_id: The node's system id.
-            mac_address: The MAC address of any interface of the node.
-            zone: The availability zone, by name.
-            agent_name: The name that was given when the machine was allocated.
-            owner: The user who caused it.
-            level: This level or above. Default `INFO`.
-            limit: At most so many. Default 100, at most 1000.
-            after: Only events with a larger number.
-            before: Only events with a smaller number.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only events for nodes with these hostnames.
+            system_id: Only events for nodes with these system IDs.
+            mac_address: Only events for nodes that have one of these MAC addresses.
+            zone: Only events for nodes in these availability zones.
+            agent_name: Only events for machines that were allocated with this agent name.
+            owner: Only events caused by this user.
+            level: Minimum log level. Default: `INFO`.
+            limit: Maximum number of events to return, up to 1000. Default: 100.
+            after: Only events with an ID greater than this.
+            before: Only events with an ID less than this.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Events.query`.
+            The same errors as `Events.query`.
         """
         return self._client.invoke("Events.list", {
             "hostname": hostname,
@@ -198,7 +200,7 @@ class Events(Calls):
 
 
 class AsyncEvents(Calls):
-    """Events: what happened to machines."""
+    """Queries the MAAS event log."""
 
     __slots__ = ()
 
@@ -219,22 +221,24 @@ class AsyncEvents(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> EventPage:
-        """One page of events, the newest first. It costs the server some 10 ms, so a cursor (`after` the largest number
-        seen so far) is a cheap way to learn of changes.
+        """Gets one page of events, newest first.
+
+        A query takes MAAS about 10 ms. To poll cheaply for changes, set `after` to the highest event ID that you
+        have seen.
 
         Args:
-            hostname: The node's hostname.
-            system_id: The node's system id.
-            mac_address: The MAC address of any interface of the node.
-            zone: The availability zone, by name.
-            agent_name: The name that was given when the machine was allocated.
-            owner: The user who caused it.
-            level: This level or above. Default `INFO`.
-            limit: At most so many. Default 100, at most 1000.
-            after: Only events with a larger number.
-            before: Only events with a smaller number.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only events for nodes with these hostnames.
+            system_id: Only events for nodes with these system IDs.
+            mac_address: Only events for nodes that have one of these MAC addresses.
+            zone: Only events for nodes in these availability zones.
+            agent_name: Only events for machines that were allocated with this agent name.
+            owner: Only events caused by this user.
+            level: Minimum log level. Default: `INFO`.
+            limit: Maximum number of events to return, up to 1000. Default: 100.
+            after: Only events with an ID greater than this.
+            before: Only events with an ID less than this.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for an unknown level or a limit above 1000.
@@ -270,24 +274,24 @@ class AsyncEvents(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Event]:
-        """The newest events that the filter lets through: a page of them.
+        """Lists the newest events that match the filter. Returns only the first page.
 
         Args:
-            hostname: The node's hostname.
-            system_id: The node's system id.
-            mac_address: The MAC address of any interface of the node.
-            zone: The availability zone, by name.
-            agent_name: The name that was given when the machine was allocated.
-            owner: The user who caused it.
-            level: This level or above. Default `INFO`.
-            limit: At most so many. Default 100, at most 1000.
-            after: Only events with a larger number.
-            before: Only events with a smaller number.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only events for nodes with these hostnames.
+            system_id: Only events for nodes with these system IDs.
+            mac_address: Only events for nodes that have one of these MAC addresses.
+            zone: Only events for nodes in these availability zones.
+            agent_name: Only events for machines that were allocated with this agent name.
+            owner: Only events caused by this user.
+            level: Minimum log level. Default: `INFO`.
+            limit: Maximum number of events to return, up to 1000. Default: 100.
+            after: Only events with an ID greater than this.
+            before: Only events with an ID less than this.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Events.query`.
+            The same errors as `Events.query`.
         """
         return await self._client.invoke("Events.list", {
             "hostname": hostname,

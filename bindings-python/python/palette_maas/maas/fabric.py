@@ -13,56 +13,56 @@ from .._native import List
 
 
 class Fabric(Model):
-    """A fabric: switches that carry the same VLANs."""
+    """A fabric: a group of interconnected switches that carry the same VLANs."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the fabric."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the fabric."""
         return self._get("name")
 
     @property
     def class_type(self) -> str | None:
-        """A class of the user's choice, e.g. `10g`."""
+        """A user-defined fabric class, such as `10g`."""
         return self._get("class_type")
 
     @property
     def vlans(self) -> list[maas.Vlan]:
-        """Its VLANs."""
+        """The VLANs of the fabric."""
         return self._get("vlans")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the fabric."""
         return self._get("resource_uri")
 
 
 class Fabrics(Calls):
-    """Fabrics. One is named by its number or its name."""
+    """Manages fabrics. Identify a fabric by ID or name."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Fabric]:
-        """All fabrics with their VLANs.
+        """Lists all fabrics with their VLANs.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Fabrics.list", {}, timeout)
 
     @checked
     def get(self, fabric: int | str | Fabric, *, timeout: float | timedelta | None = None) -> Fabric:
-        """One fabric.
+        """Gets a fabric.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such fabric.
@@ -79,14 +79,14 @@ class Fabrics(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Fabric:
-        """Creates a fabric with an untagged VLAN. Needs an administrator.
+        """Creates a fabric with an untagged VLAN. Requires an administrator.
 
         Args:
-            name: The name. Default: `fabric-` and the number.
-            description: Free text.
-            class_type: A class of the user's choice, e.g. `10g`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the fabric. Default: `fabric-` followed by its ID.
+            description: A description of the fabric.
+            class_type: A user-defined fabric class, such as `10g`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for a reserved name such as `fabric-1`.
@@ -109,14 +109,14 @@ class Fabrics(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Fabric:
-        """Changes a fabric. Needs an administrator.
+        """Updates a fabric. Requires an administrator.
 
         Args:
-            name: The name. Default: `fabric-` and the number.
-            description: Free text.
-            class_type: A class of the user's choice, e.g. `10g`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the fabric. Default: `fabric-` followed by its ID.
+            description: A description of the fabric.
+            class_type: A user-defined fabric class, such as `10g`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such fabric.
@@ -131,37 +131,37 @@ class Fabrics(Calls):
 
     @checked
     def delete(self, fabric: int | str | Fabric, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a fabric without subnets and interfaces. Answers whether there was one. Needs an administrator.
+        """Deletes a fabric that has no subnets or interfaces. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names what is still there.
+            `BadRequestError` if the fabric is still in use. The error lists what uses it.
         """
         return self._client.invoke("Fabrics.delete", {"fabric": fabric}, timeout)
 
 
 class AsyncFabrics(Calls):
-    """Fabrics. One is named by its number or its name."""
+    """Manages fabrics. Identify a fabric by ID or name."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Fabric]:
-        """All fabrics with their VLANs.
+        """Lists all fabrics with their VLANs.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Fabrics.list", {}, timeout)
 
     @checked
     async def get(self, fabric: int | str | Fabric, *, timeout: float | timedelta | None = None) -> Fabric:
-        """One fabric.
+        """Gets a fabric.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such fabric.
@@ -178,14 +178,14 @@ class AsyncFabrics(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Fabric:
-        """Creates a fabric with an untagged VLAN. Needs an administrator.
+        """Creates a fabric with an untagged VLAN. Requires an administrator.
 
         Args:
-            name: The name. Default: `fabric-` and the number.
-            description: Free text.
-            class_type: A class of the user's choice, e.g. `10g`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the fabric. Default: `fabric-` followed by its ID.
+            description: A description of the fabric.
+            class_type: A user-defined fabric class, such as `10g`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for a reserved name such as `fabric-1`.
@@ -208,14 +208,14 @@ class AsyncFabrics(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Fabric:
-        """Changes a fabric. Needs an administrator.
+        """Updates a fabric. Requires an administrator.
 
         Args:
-            name: The name. Default: `fabric-` and the number.
-            description: Free text.
-            class_type: A class of the user's choice, e.g. `10g`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the fabric. Default: `fabric-` followed by its ID.
+            description: A description of the fabric.
+            class_type: A user-defined fabric class, such as `10g`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such fabric.
@@ -230,12 +230,12 @@ class AsyncFabrics(Calls):
 
     @checked
     async def delete(self, fabric: int | str | Fabric, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a fabric without subnets and interfaces. Answers whether there was one. Needs an administrator.
+        """Deletes a fabric that has no subnets or interfaces. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names what is still there.
+            `BadRequestError` if the fabric is still in use. The error lists what uses it.
         """
         return await self._client.invoke("Fabrics.delete", {"fabric": fabric}, timeout)

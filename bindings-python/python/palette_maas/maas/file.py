@@ -10,51 +10,51 @@ from .._native import List
 
 
 class File(Model):
-    """A file that a user keeps on the server. Each user has files of their own."""
+    """A file that a user has stored in MAAS. Each user has a separate set of files."""
 
     __slots__ = ()
 
     @property
     def filename(self) -> str:
-        """The name; it may have slashes."""
+        """The file name. May contain slashes."""
         return self._get("filename")
 
     @property
     def anon_resource_uri(self) -> str:
-        """The address under which anybody gets it without a key."""
+        """A URI from which anyone can download the file without an API key."""
         return self._get("anon_resource_uri")
 
     @property
     def content(self) -> str | None:
-        """The content in base64; not in lists."""
+        """The file content, base64-encoded. Not included in list results."""
         return self._get("content")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the file."""
         return self._get("resource_uri")
 
 
 class Files(Calls):
-    """The user's own files."""
+    """Manages the files that the current user has stored in MAAS."""
 
     __slots__ = ()
 
     @checked
     def list(self, prefix: str | None = None, *, timeout: float | timedelta | None = None) -> List[File]:
-        """All files, or those whose names begin with `prefix`.
+        """Lists your files, optionally only those whose names start with `prefix`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Files.list", {"prefix": prefix}, timeout)
 
     @checked
     def get(self, filename: str | File, *, timeout: float | timedelta | None = None) -> File:
-        """One file with its content in base64; `Files.read` gives the bytes.
+        """Gets a file with its base64-encoded content. Use `Files.read` to get the raw bytes.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such file.
@@ -63,67 +63,67 @@ class Files(Calls):
 
     @checked
     def read(self, filename: str | File, *, timeout: float | timedelta | None = None) -> bytes:
-        """The content of a file.
+        """Downloads the content of a file.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none of this name.
+            `NotFoundError` if the file does not exist.
         """
         return self._client.invoke("Files.read", {"filename": filename}, timeout)
 
     @checked
     def read_by_key(self, key: str, *, timeout: float | timedelta | None = None) -> bytes:
-        """The content of a file by the secret key in its `anon_resource_uri`, without credentials.
+        """Downloads a file without credentials, using the secret key in its `anon_resource_uri`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the file does not exist.
         """
         return self._client.invoke("Files.read_by_key", {"key": key}, timeout)
 
     @checked
     def create(self, filename: str, content: str | bytes, *, timeout: float | timedelta | None = None) -> None:
-        """Stores a file of at most 10 MiB. One of the same name is replaced.
+        """Uploads a file of at most 10 MiB. Replaces an existing file with the same name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Files.create", {"filename": filename, "content": content}, timeout)
 
     @checked
     def delete(self, filename: str | File, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a file. Answers whether there was one.
+        """Deletes a file. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Files.delete", {"filename": filename}, timeout)
 
 
 class AsyncFiles(Calls):
-    """The user's own files."""
+    """Manages the files that the current user has stored in MAAS."""
 
     __slots__ = ()
 
     @checked
     async def list(self, prefix: str | None = None, *, timeout: float | timedelta | None = None) -> List[File]:
-        """All files, or those whose names begin with `prefix`.
+        """Lists your files, optionally only those whose names start with `prefix`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Files.list", {"prefix": prefix}, timeout)
 
     @checked
     async def get(self, filename: str | File, *, timeout: float | timedelta | None = None) -> File:
-        """One file with its content in base64; `Files.read` gives the bytes.
+        """Gets a file with its base64-encoded content. Use `Files.read` to get the raw bytes.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such file.
@@ -132,42 +132,42 @@ class AsyncFiles(Calls):
 
     @checked
     async def read(self, filename: str | File, *, timeout: float | timedelta | None = None) -> bytes:
-        """The content of a file.
+        """Downloads the content of a file.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none of this name.
+            `NotFoundError` if the file does not exist.
         """
         return await self._client.invoke("Files.read", {"filename": filename}, timeout)
 
     @checked
     async def read_by_key(self, key: str, *, timeout: float | timedelta | None = None) -> bytes:
-        """The content of a file by the secret key in its `anon_resource_uri`, without credentials.
+        """Downloads a file without credentials, using the secret key in its `anon_resource_uri`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the file does not exist.
         """
         return await self._client.invoke("Files.read_by_key", {"key": key}, timeout)
 
     @checked
     async def create(self, filename: str, content: str | bytes, *, timeout: float | timedelta | None = None) -> None:
-        """Stores a file of at most 10 MiB. One of the same name is replaced.
+        """Uploads a file of at most 10 MiB. Replaces an existing file with the same name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Files.create", {"filename": filename, "content": content}, timeout)
 
     @checked
     async def delete(self, filename: str | File, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a file. Answers whether there was one.
+        """Deletes a file. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Files.delete", {"filename": filename}, timeout)

@@ -7,31 +7,31 @@ from .._model import Model
 
 
 class Filesystem(Model):
-    """A filesystem."""
+    """A filesystem on a block device or partition, or a special filesystem such as `tmpfs`."""
 
     __slots__ = ()
 
     @property
     def fstype(self) -> str:
-        """Its type, e.g. `ext4`, `fat32`, `lvm-pv`, `tmpfs`."""
+        """The filesystem type, such as `ext4`, `fat32`, `lvm-pv` or `tmpfs`."""
         return self._get("fstype")
 
     @property
     def label(self) -> str | None:
-        """The label."""
+        """The filesystem label."""
         return self._get("label")
 
     @property
     def uuid(self) -> str | None:
-        """The UUID."""
+        """The UUID of the filesystem."""
         return self._get("uuid")
 
     @property
     def mount_point(self) -> str | None:
-        """Where it is mounted."""
+        """The mount point."""
         return self._get("mount_point")
 
     @property
     def mount_options(self) -> str | None:
-        """Options of the mount."""
+        """The mount options, as in `/etc/fstab`."""
         return self._get("mount_options")

@@ -13,23 +13,23 @@ from .._native import List
 
 
 class Entitlement(Model):
-    """Something that the users of a group may do."""
+    """A permission granted to the members of a group."""
 
     __slots__ = ()
 
     @property
     def resource_type(self) -> str:
-        """What it is about: `maas` (everything) or `pool`."""
+        """The scope of the permission: `maas` (global) or `pool` (one resource pool)."""
         return self._get("resource_type")
 
     @property
     def resource_id(self) -> int:
-        """The number of the resource pool; 0 for `maas`."""
+        """The ID of the resource pool, or 0 if `resource_type` is `maas`."""
         return self._get("resource_id")
 
     @property
     def entitlement(self) -> str:
-        """What may be done, e.g. `can_deploy_machines`."""
+        """The name of the permission, such as `can_deploy_machines`."""
         return self._get("entitlement")
 
 
@@ -40,61 +40,61 @@ class Group(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the group."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the group."""
         return self._get("name")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the group."""
         return self._get("description")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the group."""
         return self._get("resource_uri")
 
 
 class GroupMember(Model):
-    """A user in a group."""
+    """A member of a user group."""
 
     __slots__ = ()
 
     @property
     def username(self) -> str:
-        """The user's name."""
+        """The username."""
         return self._get("username")
 
     @property
     def email(self) -> str:
-        """The mail address."""
+        """The user's email address."""
         return self._get("email")
 
 
 class Groups(Calls):
-    """Groups of users."""
+    """Manages user groups and their entitlements."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Group]:
-        """All groups. Needs an administrator. Needs version 3.8 or newer.
+        """Lists all groups. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Groups.list", {}, timeout)
 
     @checked
     def get(self, group: int | Group, *, timeout: float | timedelta | None = None) -> Group:
-        """One group. Needs an administrator. Needs version 3.8 or newer.
+        """Gets a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -110,12 +110,12 @@ class Groups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Group:
-        """Creates a group. Needs an administrator. Needs version 3.8 or newer.
+        """Creates a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the group.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Groups.create", {"name": name, "description": description, "extra": extra}, timeout)
 
@@ -129,13 +129,13 @@ class Groups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Group:
-        """Changes a group. Needs an administrator. Needs version 3.8 or newer.
+        """Updates a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            name: A new name.
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the group.
+            description: A description of the group.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -149,10 +149,10 @@ class Groups(Calls):
 
     @checked
     def delete(self, group: int | Group, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a group. Answers whether there was one. Needs an administrator. Needs version 3.8 or newer.
+        """Deletes a group. Returns whether it existed. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -161,10 +161,10 @@ class Groups(Calls):
 
     @checked
     def members(self, group: int | Group, *, timeout: float | timedelta | None = None) -> List[GroupMember]:
-        """The users in a group. Needs an administrator. Needs version 3.8 or newer.
+        """Lists the members of a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -179,13 +179,13 @@ class Groups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts a user into a group. Needs an administrator. Needs version 3.8 or newer.
+        """Adds a user to a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the user is in it already.
+            `StateConflictError` if the user is already a member.
         """
         self._client.invoke("Groups.add_member", {"group": group, "username": username}, timeout)
 
@@ -197,10 +197,10 @@ class Groups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Takes a user out of a group. Needs an administrator. Needs version 3.8 or newer.
+        """Removes a user from a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -209,10 +209,10 @@ class Groups(Calls):
 
     @checked
     def entitlements(self, group: int | Group, *, timeout: float | timedelta | None = None) -> List[Entitlement]:
-        """What the users of a group may do. Needs an administrator. Needs version 3.8 or newer.
+        """Lists the entitlements (permissions) of a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -229,14 +229,14 @@ class Groups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Allows the users of a group something: for everything (`maas`, 0) or for a resource pool (`pool` and its
-        number). Needs an administrator. Needs version 3.8 or newer.
+        """Grants an entitlement to a group. For a global entitlement, pass the resource type `maas` and ID 0. For a
+        resource pool, pass `pool` and the pool's ID. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such entitlement.
+            `BadRequestError` if the entitlement does not exist.
         """
         self._client.invoke("Groups.add_entitlement", {
             "group": group,
@@ -255,13 +255,13 @@ class Groups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Takes such a permission away. Needs an administrator. Needs version 3.8 or newer.
+        """Revokes an entitlement from a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such entitlement.
+            `BadRequestError` if the entitlement does not exist.
         """
         self._client.invoke("Groups.remove_entitlement", {
             "group": group,
@@ -272,25 +272,25 @@ class Groups(Calls):
 
 
 class AsyncGroups(Calls):
-    """Groups of users."""
+    """Manages user groups and their entitlements."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Group]:
-        """All groups. Needs an administrator. Needs version 3.8 or newer.
+        """Lists all groups. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Groups.list", {}, timeout)
 
     @checked
     async def get(self, group: int | Group, *, timeout: float | timedelta | None = None) -> Group:
-        """One group. Needs an administrator. Needs version 3.8 or newer.
+        """Gets a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -306,12 +306,12 @@ class AsyncGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Group:
-        """Creates a group. Needs an administrator. Needs version 3.8 or newer.
+        """Creates a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the group.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Groups.create", {
             "name": name,
@@ -329,13 +329,13 @@ class AsyncGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Group:
-        """Changes a group. Needs an administrator. Needs version 3.8 or newer.
+        """Updates a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            name: A new name.
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the group.
+            description: A description of the group.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -349,10 +349,10 @@ class AsyncGroups(Calls):
 
     @checked
     async def delete(self, group: int | Group, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a group. Answers whether there was one. Needs an administrator. Needs version 3.8 or newer.
+        """Deletes a group. Returns whether it existed. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -361,10 +361,10 @@ class AsyncGroups(Calls):
 
     @checked
     async def members(self, group: int | Group, *, timeout: float | timedelta | None = None) -> List[GroupMember]:
-        """The users in a group. Needs an administrator. Needs version 3.8 or newer.
+        """Lists the members of a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -379,13 +379,13 @@ class AsyncGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts a user into a group. Needs an administrator. Needs version 3.8 or newer.
+        """Adds a user to a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the user is in it already.
+            `StateConflictError` if the user is already a member.
         """
         await self._client.invoke("Groups.add_member", {"group": group, "username": username}, timeout)
 
@@ -397,10 +397,10 @@ class AsyncGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Takes a user out of a group. Needs an administrator. Needs version 3.8 or newer.
+        """Removes a user from a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -409,10 +409,10 @@ class AsyncGroups(Calls):
 
     @checked
     async def entitlements(self, group: int | Group, *, timeout: float | timedelta | None = None) -> List[Entitlement]:
-        """What the users of a group may do. Needs an administrator. Needs version 3.8 or newer.
+        """Lists the entitlements (permissions) of a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such group.
@@ -429,14 +429,14 @@ class AsyncGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Allows the users of a group something: for everything (`maas`, 0) or for a resource pool (`pool` and its
-        number). Needs an administrator. Needs version 3.8 or newer.
+        """Grants an entitlement to a group. For a global entitlement, pass the resource type `maas` and ID 0. For a
+        resource pool, pass `pool` and the pool's ID. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such entitlement.
+            `BadRequestError` if the entitlement does not exist.
         """
         await self._client.invoke("Groups.add_entitlement", {
             "group": group,
@@ -455,13 +455,13 @@ class AsyncGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Takes such a permission away. Needs an administrator. Needs version 3.8 or newer.
+        """Revokes an entitlement from a group. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such entitlement.
+            `BadRequestError` if the entitlement does not exist.
         """
         await self._client.invoke("Groups.remove_entitlement", {
             "group": group,

@@ -13,82 +13,82 @@ from .._native import KEEP, List
 
 
 BondMode = Literal["active-backup", "balance-rr", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb"]
-"""How a bond uses its cards.
+"""The Linux bonding mode.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `active-backup`: One card sends at a time; the next takes over when it fails.
-* `balance-rr`: Packets go over the cards in turn.
-* `balance-xor`: The ends of a connection choose the card.
-* `broadcast`: Everything goes over every card.
-* `802.3ad`: LACP: the switch takes part.
-* `balance-tlb`: What is sent is spread by load.
-* `balance-alb`: What is sent and received is spread by load.
+* `active-backup`: One member is active, and another takes over if it fails.
+* `balance-rr`: Packets are sent over the members in round-robin order.
+* `balance-xor`: A hash of the source and destination selects the member.
+* `broadcast`: Every packet is sent over all members.
+* `802.3ad`: IEEE 802.3ad link aggregation (LACP). Requires switch support.
+* `balance-tlb`: Outgoing traffic is balanced across the members by load.
+* `balance-alb`: Outgoing and incoming traffic is balanced across the members by load.
 """
 
 
 BridgeType = Literal["standard", "ovs"]
-"""What makes a bridge.
+"""The implementation of a network bridge.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `standard`: The kernel.
-* `ovs`: Open vSwitch.
+* `standard`: A standard Linux kernel bridge.
+* `ovs`: An Open vSwitch bridge.
 """
 
 
 InterfaceType = Literal["physical", "bond", "bridge", "vlan", "alias", "unknown"]
-"""What an interface is.
+"""The type of a network interface.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `physical`: A network card's port.
-* `bond`: Several ports as one.
-* `bridge`: A bridge.
-* `vlan`: A VLAN on another interface.
-* `alias`: A second name of another interface.
-* `unknown`: Seen on the network, not modelled.
+* `physical`: A physical NIC port.
+* `bond`: A bond of several interfaces.
+* `bridge`: A network bridge.
+* `vlan`: A tagged VLAN interface on top of another interface.
+* `alias`: An alias of another interface.
+* `unknown`: An interface that was observed on the network but is not modelled in MAAS.
 """
 
 
 LinkMode = Literal["auto", "dhcp", "static", "link_up"]
-"""How an interface gets its address on a subnet.
+"""How an interface is assigned an IP address on a subnet.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `auto`: A free address, given at deployment.
-* `dhcp`: By DHCP.
-* `static`: A fixed address.
-* `link_up`: None: the interface is only brought up.
+* `auto`: MAAS assigns a free IP address at deployment.
+* `dhcp`: The interface gets its IP address through DHCP.
+* `static`: The interface has a static IP address.
+* `link_up`: The interface is brought up without an IP address.
 """
 
 
 XmitHashPolicy = Literal["layer2", "layer2+3", "layer3+4", "encap2+3", "encap3+4"]
-"""What chooses the card for a connection in a bond.
+"""The transmit hash policy, which selects the bond member for a flow.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `layer2`: The MAC addresses.
-* `layer2+3`: MAC and IP addresses.
-* `layer3+4`: IP addresses and ports.
-* `encap2+3`: The inner MAC and IP addresses of tunnels.
-* `encap3+4`: The inner IP addresses and ports of tunnels.
+* `layer2`: Hashes the MAC addresses.
+* `layer2+3`: Hashes the MAC and IP addresses.
+* `layer3+4`: Hashes the IP addresses and ports.
+* `encap2+3`: Hashes the inner MAC and IP addresses of encapsulated traffic.
+* `encap3+4`: Hashes the inner IP addresses and ports of encapsulated traffic.
 """
 
 
 class DiscoveredAddress(Model):
-    """An address that commissioning found on an interface."""
+    """An IP address that commissioning discovered on an interface."""
 
     __slots__ = ()
 
     @property
     def ip_address(self) -> str | None:
-        """The address."""
+        """The discovered IP address."""
         return self._get("ip_address")
 
     @property
     def subnet(self) -> maas.Subnet | None:
-        """The subnet it belongs to."""
+        """The subnet that contains the address."""
         return self._get("subnet")
 
 
@@ -99,117 +99,117 @@ class Interface(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the interface."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def name(self) -> str:
-        """The name, e.g. `eth0`."""
+        """The name of the interface, such as `eth0`."""
         return self._get("name")
 
     @property
     def kind(self) -> InterfaceType:
-        """What it is."""
+        """The interface type, such as physical, bond, bridge or VLAN."""
         return self._get("kind")
 
     @property
     def mac_address(self) -> str | None:
-        """The MAC address."""
+        """The MAC address of the interface."""
         return self._get("mac_address")
 
     @property
     def vlan(self) -> maas.Vlan | None:
-        """The VLAN; `None` when disconnected."""
+        """The VLAN of the interface. `None` if the interface is disconnected."""
         return self._get("vlan")
 
     @property
     def parents(self) -> list[str]:
-        """The names of the interfaces that it is made of."""
+        """The names of the parent interfaces, such as the members of a bond."""
         return self._get("parents")
 
     @property
     def children(self) -> list[str]:
-        """The names of the interfaces made of it."""
+        """The names of the interfaces that are built on this one."""
         return self._get("children")
 
     @property
     def tags(self) -> list[str]:
-        """Tags."""
+        """The tags of the interface."""
         return self._get("tags")
 
     @property
     def enabled(self) -> bool:
-        """Whether it is in use."""
+        """Whether the interface is enabled."""
         return self._get("enabled")
 
     @property
     def links(self) -> list[Link]:
-        """Its connections to subnets."""
+        """The subnet links (IP configuration) of the interface."""
         return self._get("links")
 
     @property
     def params(self) -> dict[str, Any]:
-        """Parameters of bonds, bridges and others, e.g. `mtu`, `bond_mode`, `bridge_stp`."""
+        """Type-specific parameters, such as `mtu`, `bond_mode` or `bridge_stp`."""
         return self._get("params")
 
     @property
     def discovered(self) -> list[DiscoveredAddress]:
-        """The addresses that commissioning found."""
+        """The IP addresses that commissioning discovered."""
         return self._get("discovered")
 
     @property
     def effective_mtu(self) -> int:
-        """The largest packet, in bytes."""
+        """The effective MTU, in bytes."""
         return self._get("effective_mtu")
 
     @property
     def vendor(self) -> str | None:
-        """The card's maker."""
+        """The NIC vendor."""
         return self._get("vendor")
 
     @property
     def product(self) -> str | None:
-        """The card's model."""
+        """The NIC model."""
         return self._get("product")
 
     @property
     def firmware_version(self) -> str | None:
-        """The card's firmware."""
+        """The NIC firmware version."""
         return self._get("firmware_version")
 
     @property
     def link_connected(self) -> bool:
-        """Whether a cable is plugged in."""
+        """Whether the NIC has a link (a cable is connected)."""
         return self._get("link_connected")
 
     @property
     def interface_speed(self) -> int:
-        """The card's speed, in Mbit/s; 0 if unknown."""
+        """The maximum speed of the NIC, in Mbit/s, or 0 if unknown."""
         return self._get("interface_speed")
 
     @property
     def link_speed(self) -> int:
-        """The speed of the connection, in Mbit/s; 0 if unknown."""
+        """The negotiated link speed, in Mbit/s, or 0 if unknown."""
         return self._get("link_speed")
 
     @property
     def numa_node(self) -> int | None:
-        """The number of the NUMA node."""
+        """The index of the NUMA node that the interface is attached to."""
         return self._get("numa_node")
 
     @property
     def sriov_max_vf(self) -> int:
-        """How many virtual functions the card offers."""
+        """The maximum number of SR-IOV virtual functions that the NIC supports."""
         return self._get("sriov_max_vf")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the interface."""
         return self._get("resource_uri")
 
     @other_name
@@ -219,34 +219,36 @@ class Interface(Model):
 
 
 class Link(Model):
-    """An interface's connection to a subnet."""
+    """A link between an interface and a subnet, with its IP configuration."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the link."""
         return self._get("id")
 
     @property
     def mode(self) -> LinkMode:
-        """How the address is got."""
+        """How the IP address is assigned."""
         return self._get("mode")
 
     @property
     def ip_address(self) -> str | None:
-        """The address, if there is one."""
+        """The IP address, if one is assigned."""
         return self._get("ip_address")
 
     @property
     def subnet(self) -> maas.Subnet | None:
-        """The subnet, unless the interface is only brought up."""
+        """The linked subnet. May be absent if the mode is `link_up`."""
         return self._get("subnet")
 
 
 class Interfaces(Handle):
-    """The interfaces of a node. One is named by its number or its name. They can be changed while the machine is New, Ready,
-    Allocated, Broken or after a failed test: by administrators. Those of a device are its owner's, too.
+    """Manages the network interfaces of a node. Identify an interface by ID or name.
+
+    Admins can change a machine's interfaces while it is New, Ready, Allocated, Broken or Failed testing. The owner of a
+    device can also change that device's interfaces.
     """
 
     __slots__ = ()
@@ -255,15 +257,15 @@ class Interfaces(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Interface]:
-        """All interfaces of the node.
+        """Lists all interfaces of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -272,10 +274,10 @@ class Interfaces(Handle):
 
     @checked
     def get(self, interface: int | str | Interface, *, timeout: float | timedelta | None = None) -> Interface:
-        """One interface.
+        """Gets an interface.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -297,18 +299,18 @@ class Interfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Adds a card that commissioning did not find. Needs an administrator.
+        """Adds a physical interface that commissioning did not detect. Requires an administrator.
 
         Args:
-            name: The name. Default: `eth` and a number.
-            vlan: The number of the VLAN; without one, it is disconnected.
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            enabled: Whether it is in use. Default true.
-            numa_node: The number of the NUMA node.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The interface name. Default: `eth` followed by a number.
+            vlan: The MAAS ID of the VLAN. If omitted, the interface is disconnected.
+            tags: The tags of the interface.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            enabled: Whether the interface is enabled. Default: true.
+            numa_node: The index of the NUMA node that the interface is attached to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `AlreadyExistsError` if another interface has this MAC address.
@@ -347,26 +349,26 @@ class Interfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Makes one interface of several cards. Needs an administrator.
+        """Creates a bond from several interfaces. Requires an administrator.
 
         Args:
-            mac_address: The MAC address. Default: that of the first card.
-            vlan: The number of the VLAN. Default: that of the cards, which must be on the same.
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            bond_mode: How it uses its cards.
-            bond_miimon: How often the cards are looked at, in milliseconds. Default 100.
-            bond_downdelay: How long a card is waited for after it failed, in milliseconds.
-            bond_updelay: How long a card is waited for after it came back, in milliseconds.
-            bond_lacp_rate: How often LACP speaks: `slow` (the default, every 30 s) or `fast` (every second).
-            bond_xmit_hash_policy: What chooses the card for a connection.
-            bond_num_grat_arp: How often the neighbours are notified after a change. Default 1.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            mac_address: The MAC address of the bond. Default: the MAC address of its first member.
+            vlan: The MAAS ID of the VLAN. Default: the VLAN of the members, which must all be on the same VLAN.
+            tags: The tags of the bond.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            bond_mode: The bonding mode.
+            bond_miimon: The link monitoring interval, in milliseconds. Default: 100.
+            bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
+            bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
+            bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
+            bond_xmit_hash_policy: The transmit hash policy, which selects the bond member for a flow.
+            bond_num_grat_arp: The number of gratuitous ARP messages to send after a failover. Default: 1.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if they are not on the same VLAN, or one has a bond already.
+            `BadRequestError` if the interfaces are on different VLANs, or one is already in a bond.
         """
         return self._client.invoke("Interfaces.create_bond", {
             "system_id": self.system_id,
@@ -404,20 +406,20 @@ class Interfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Puts a bridge on an interface. Needs an administrator.
+        """Creates a bridge on an interface. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a bridge without one.
-            mac_address: The MAC address. Default: that of the interface below.
-            vlan: The number of the VLAN. Default: that of the interface below.
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            bridge_type: What makes it.
-            bridge_stp: Whether it runs the spanning tree protocol.
-            bridge_fd: The forward delay, in seconds. Default 15.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the bridge. Required by MAAS.
+            mac_address: The MAC address of the bridge. Default: the MAC address of the parent interface.
+            vlan: The MAAS ID of the VLAN. Default: the VLAN of the parent interface.
+            tags: The tags of the bridge.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            bridge_type: The bridge type: a standard Linux bridge or Open vSwitch.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridge.
+            bridge_fd: The bridge forward delay, in seconds. Default: 15.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -449,17 +451,17 @@ class Interfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Puts a tagged VLAN on an interface. Needs an administrator.
+        """Creates a tagged VLAN interface on a parent interface. Requires an administrator.
 
         Args:
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            tags: The tags of the VLAN interface.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the VLAN is untagged, or is there already.
+            `BadRequestError` if the VLAN is untagged or the VLAN interface already exists.
         """
         return self._client.invoke("Interfaces.create_vlan", {
             "system_id": self.system_id,
@@ -502,34 +504,35 @@ class Interfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Changes an interface. Needs the owner or an administrator.
+        """Updates an interface. Requires the owner or an administrator.
 
         Args:
-            name: A new name.
-            mac_address: The MAC address.
-            vlan: The number of the VLAN; cleared, it is disconnected. `None` clears it.
-            tags: Tags. `None` clears it.
-            mtu: The largest packet, in bytes. `None` clears it.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            parents: The numbers of a bond's cards, and from 3.8 on of what is below a bridge.
-            parent: The number of the interface below a bridge or VLAN.
-            bond_mode: How a bond uses its cards.
-            bond_miimon: How often a bond's cards are looked at, in milliseconds.
-            bond_downdelay: How long a card is waited for after it failed, in milliseconds.
-            bond_updelay: How long a card is waited for after it came back, in milliseconds.
-            bond_lacp_rate: How often LACP speaks: `slow` or `fast`.
-            bond_xmit_hash_policy: What chooses the card for a connection.
-            bond_num_grat_arp: How often the neighbours are notified after a change of a bond.
-            bridge_type: What makes a bridge.
-            bridge_stp: Whether a bridge runs the spanning tree protocol.
+            name: The new name of the interface.
+            mac_address: The MAC address of the interface.
+            vlan: The MAAS ID of the VLAN. Clear it to disconnect the interface. `None` clears it.
+            tags: The tags of the interface. `None` clears it.
+            mtu: The MTU, in bytes. `None` clears it.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            parents: The IDs of a bond's member interfaces. In MAAS 3.8 or newer, this can also be the parent of a
+                bridge.
+            parent: The ID of the parent interface of a bridge or VLAN interface.
+            bond_mode: The bonding mode.
+            bond_miimon: The link monitoring interval of a bond, in milliseconds.
+            bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
+            bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
+            bond_lacp_rate: The LACP packet rate: `slow` or `fast`.
+            bond_xmit_hash_policy: The transmit hash policy, which selects the bond member for a flow.
+            bond_num_grat_arp: The number of gratuitous ARP messages that a bond sends after a failover.
+            bridge_type: The bridge type: a standard Linux bridge or Open vSwitch.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on a bridge.
             bridge_fd: A bridge's forward delay, in seconds.
-            enabled: Whether a card is in use.
-            numa_node: The number of a card's NUMA node.
-            link_connected: Whether a cable is plugged in.
-            interface_speed: The card's speed, in Mbit/s.
-            link_speed: The speed of the connection, in Mbit/s.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enabled: Whether a physical interface is enabled.
+            numa_node: The index of the NUMA node that a physical interface is attached to.
+            link_connected: Whether the NIC has a link (a cable is connected).
+            interface_speed: The maximum speed of the NIC, in Mbit/s.
+            link_speed: The negotiated link speed, in Mbit/s.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -565,10 +568,10 @@ class Interfaces(Handle):
 
     @checked
     def delete(self, interface: int | str | Interface, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes an interface. Answers whether there was one. Needs the owner or an administrator.
+        """Deletes an interface. Returns whether it existed. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -588,18 +591,18 @@ class Interfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Connects an interface to a subnet. Needs the owner or an administrator.
+        """Links an interface to a subnet. Requires the owner or an administrator.
 
         Args:
-            subnet: The subnet, by number.
-            ip_address: The address, for `LinkMode.Static`. Default: a free one.
-            force: Whether to link although other links are there that this one cannot stand beside.
-            default_gateway: Whether the subnet's gateway becomes the machine's.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The ID of the subnet.
+            ip_address: The IP address, for `LinkMode.Static`. Default: a free address in the subnet.
+            force: Whether to create the link even if it conflicts with existing links on the interface.
+            default_gateway: Whether to use the subnet's gateway as the machine's default gateway.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the address is taken, `BadRequestError` if it is not in the subnet.
+            `AlreadyExistsError` if the IP address is in use. `BadRequestError` if it is outside the subnet.
         """
         return self._client.invoke("Interfaces.link_subnet", {
             "system_id": self.system_id,
@@ -620,10 +623,10 @@ class Interfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Ends a connection, by the number of the link. Needs the owner or an administrator.
+        """Removes a subnet link from an interface. Identify the link by its ID. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if the interface has no such link.
@@ -636,10 +639,11 @@ class Interfaces(Handle):
 
     @checked
     def disconnect(self, interface: int | str | Interface, *, timeout: float | timedelta | None = None) -> Interface:
-        """Ends all connections and takes the interface off its VLAN. Needs the owner or an administrator.
+        """Disconnects an interface from its VLAN. Also removes all of its subnet links. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -657,14 +661,14 @@ class Interfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Makes the gateway of an interface's subnet the machine's; `link` chooses between several. Needs the owner or
-        an administrator.
+        """Sets the machine's default gateway to the gateway of an interface's subnet. Pass `link` if the interface has
+        several links. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no gateway.
+            `BadRequestError` if the subnet has no gateway.
         """
         return self._client.invoke("Interfaces.set_default_gateway", {
             "system_id": self.system_id,
@@ -680,10 +684,11 @@ class Interfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Adds a tag, by which allocations can ask for the interface. Needs the owner or an administrator.
+        """Adds a tag to an interface. Interface constraints can match the tag during allocation. Requires the owner or
+        an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -702,10 +707,10 @@ class Interfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Removes a tag. Needs the owner or an administrator.
+        """Removes a tag from an interface. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -718,8 +723,10 @@ class Interfaces(Handle):
 
 
 class AsyncInterfaces(Handle):
-    """The interfaces of a node. One is named by its number or its name. They can be changed while the machine is New, Ready,
-    Allocated, Broken or after a failed test: by administrators. Those of a device are its owner's, too.
+    """Manages the network interfaces of a node. Identify an interface by ID or name.
+
+    Admins can change a machine's interfaces while it is New, Ready, Allocated, Broken or Failed testing. The owner of a
+    device can also change that device's interfaces.
     """
 
     __slots__ = ()
@@ -728,15 +735,15 @@ class AsyncInterfaces(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Interface]:
-        """All interfaces of the node.
+        """Lists all interfaces of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -745,10 +752,10 @@ class AsyncInterfaces(Handle):
 
     @checked
     async def get(self, interface: int | str | Interface, *, timeout: float | timedelta | None = None) -> Interface:
-        """One interface.
+        """Gets an interface.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -773,18 +780,18 @@ class AsyncInterfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Adds a card that commissioning did not find. Needs an administrator.
+        """Adds a physical interface that commissioning did not detect. Requires an administrator.
 
         Args:
-            name: The name. Default: `eth` and a number.
-            vlan: The number of the VLAN; without one, it is disconnected.
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            enabled: Whether it is in use. Default true.
-            numa_node: The number of the NUMA node.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The interface name. Default: `eth` followed by a number.
+            vlan: The MAAS ID of the VLAN. If omitted, the interface is disconnected.
+            tags: The tags of the interface.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            enabled: Whether the interface is enabled. Default: true.
+            numa_node: The index of the NUMA node that the interface is attached to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `AlreadyExistsError` if another interface has this MAC address.
@@ -823,26 +830,26 @@ class AsyncInterfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Makes one interface of several cards. Needs an administrator.
+        """Creates a bond from several interfaces. Requires an administrator.
 
         Args:
-            mac_address: The MAC address. Default: that of the first card.
-            vlan: The number of the VLAN. Default: that of the cards, which must be on the same.
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            bond_mode: How it uses its cards.
-            bond_miimon: How often the cards are looked at, in milliseconds. Default 100.
-            bond_downdelay: How long a card is waited for after it failed, in milliseconds.
-            bond_updelay: How long a card is waited for after it came back, in milliseconds.
-            bond_lacp_rate: How often LACP speaks: `slow` (the default, every 30 s) or `fast` (every second).
-            bond_xmit_hash_policy: What chooses the card for a connection.
-            bond_num_grat_arp: How often the neighbours are notified after a change. Default 1.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            mac_address: The MAC address of the bond. Default: the MAC address of its first member.
+            vlan: The MAAS ID of the VLAN. Default: the VLAN of the members, which must all be on the same VLAN.
+            tags: The tags of the bond.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            bond_mode: The bonding mode.
+            bond_miimon: The link monitoring interval, in milliseconds. Default: 100.
+            bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
+            bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
+            bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
+            bond_xmit_hash_policy: The transmit hash policy, which selects the bond member for a flow.
+            bond_num_grat_arp: The number of gratuitous ARP messages to send after a failover. Default: 1.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if they are not on the same VLAN, or one has a bond already.
+            `BadRequestError` if the interfaces are on different VLANs, or one is already in a bond.
         """
         return await self._client.invoke("Interfaces.create_bond", {
             "system_id": self.system_id,
@@ -880,20 +887,20 @@ class AsyncInterfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Puts a bridge on an interface. Needs an administrator.
+        """Creates a bridge on an interface. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a bridge without one.
-            mac_address: The MAC address. Default: that of the interface below.
-            vlan: The number of the VLAN. Default: that of the interface below.
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            bridge_type: What makes it.
-            bridge_stp: Whether it runs the spanning tree protocol.
-            bridge_fd: The forward delay, in seconds. Default 15.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the bridge. Required by MAAS.
+            mac_address: The MAC address of the bridge. Default: the MAC address of the parent interface.
+            vlan: The MAAS ID of the VLAN. Default: the VLAN of the parent interface.
+            tags: The tags of the bridge.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            bridge_type: The bridge type: a standard Linux bridge or Open vSwitch.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridge.
+            bridge_fd: The bridge forward delay, in seconds. Default: 15.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -925,17 +932,17 @@ class AsyncInterfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Puts a tagged VLAN on an interface. Needs an administrator.
+        """Creates a tagged VLAN interface on a parent interface. Requires an administrator.
 
         Args:
-            tags: Tags.
-            mtu: The largest packet, in bytes.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            tags: The tags of the VLAN interface.
+            mtu: The MTU, in bytes.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the VLAN is untagged, or is there already.
+            `BadRequestError` if the VLAN is untagged or the VLAN interface already exists.
         """
         return await self._client.invoke("Interfaces.create_vlan", {
             "system_id": self.system_id,
@@ -978,34 +985,35 @@ class AsyncInterfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Changes an interface. Needs the owner or an administrator.
+        """Updates an interface. Requires the owner or an administrator.
 
         Args:
-            name: A new name.
-            mac_address: The MAC address.
-            vlan: The number of the VLAN; cleared, it is disconnected. `None` clears it.
-            tags: Tags. `None` clears it.
-            mtu: The largest packet, in bytes. `None` clears it.
-            accept_ra: Whether it takes IPv6 router advertisements.
-            parents: The numbers of a bond's cards, and from 3.8 on of what is below a bridge.
-            parent: The number of the interface below a bridge or VLAN.
-            bond_mode: How a bond uses its cards.
-            bond_miimon: How often a bond's cards are looked at, in milliseconds.
-            bond_downdelay: How long a card is waited for after it failed, in milliseconds.
-            bond_updelay: How long a card is waited for after it came back, in milliseconds.
-            bond_lacp_rate: How often LACP speaks: `slow` or `fast`.
-            bond_xmit_hash_policy: What chooses the card for a connection.
-            bond_num_grat_arp: How often the neighbours are notified after a change of a bond.
-            bridge_type: What makes a bridge.
-            bridge_stp: Whether a bridge runs the spanning tree protocol.
+            name: The new name of the interface.
+            mac_address: The MAC address of the interface.
+            vlan: The MAAS ID of the VLAN. Clear it to disconnect the interface. `None` clears it.
+            tags: The tags of the interface. `None` clears it.
+            mtu: The MTU, in bytes. `None` clears it.
+            accept_ra: Whether to accept IPv6 router advertisements.
+            parents: The IDs of a bond's member interfaces. In MAAS 3.8 or newer, this can also be the parent of a
+                bridge.
+            parent: The ID of the parent interface of a bridge or VLAN interface.
+            bond_mode: The bonding mode.
+            bond_miimon: The link monitoring interval of a bond, in milliseconds.
+            bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
+            bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
+            bond_lacp_rate: The LACP packet rate: `slow` or `fast`.
+            bond_xmit_hash_policy: The transmit hash policy, which selects the bond member for a flow.
+            bond_num_grat_arp: The number of gratuitous ARP messages that a bond sends after a failover.
+            bridge_type: The bridge type: a standard Linux bridge or Open vSwitch.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on a bridge.
             bridge_fd: A bridge's forward delay, in seconds.
-            enabled: Whether a card is in use.
-            numa_node: The number of a card's NUMA node.
-            link_connected: Whether a cable is plugged in.
-            interface_speed: The card's speed, in Mbit/s.
-            link_speed: The speed of the connection, in Mbit/s.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enabled: Whether a physical interface is enabled.
+            numa_node: The index of the NUMA node that a physical interface is attached to.
+            link_connected: Whether the NIC has a link (a cable is connected).
+            interface_speed: The maximum speed of the NIC, in Mbit/s.
+            link_speed: The negotiated link speed, in Mbit/s.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -1041,10 +1049,10 @@ class AsyncInterfaces(Handle):
 
     @checked
     async def delete(self, interface: int | str | Interface, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes an interface. Answers whether there was one. Needs the owner or an administrator.
+        """Deletes an interface. Returns whether it existed. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -1067,18 +1075,18 @@ class AsyncInterfaces(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Connects an interface to a subnet. Needs the owner or an administrator.
+        """Links an interface to a subnet. Requires the owner or an administrator.
 
         Args:
-            subnet: The subnet, by number.
-            ip_address: The address, for `LinkMode.Static`. Default: a free one.
-            force: Whether to link although other links are there that this one cannot stand beside.
-            default_gateway: Whether the subnet's gateway becomes the machine's.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The ID of the subnet.
+            ip_address: The IP address, for `LinkMode.Static`. Default: a free address in the subnet.
+            force: Whether to create the link even if it conflicts with existing links on the interface.
+            default_gateway: Whether to use the subnet's gateway as the machine's default gateway.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the address is taken, `BadRequestError` if it is not in the subnet.
+            `AlreadyExistsError` if the IP address is in use. `BadRequestError` if it is outside the subnet.
         """
         return await self._client.invoke("Interfaces.link_subnet", {
             "system_id": self.system_id,
@@ -1099,10 +1107,10 @@ class AsyncInterfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Ends a connection, by the number of the link. Needs the owner or an administrator.
+        """Removes a subnet link from an interface. Identify the link by its ID. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if the interface has no such link.
@@ -1120,10 +1128,11 @@ class AsyncInterfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Ends all connections and takes the interface off its VLAN. Needs the owner or an administrator.
+        """Disconnects an interface from its VLAN. Also removes all of its subnet links. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -1141,14 +1150,14 @@ class AsyncInterfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Makes the gateway of an interface's subnet the machine's; `link` chooses between several. Needs the owner or
-        an administrator.
+        """Sets the machine's default gateway to the gateway of an interface's subnet. Pass `link` if the interface has
+        several links. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no gateway.
+            `BadRequestError` if the subnet has no gateway.
         """
         return await self._client.invoke("Interfaces.set_default_gateway", {
             "system_id": self.system_id,
@@ -1164,10 +1173,11 @@ class AsyncInterfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Adds a tag, by which allocations can ask for the interface. Needs the owner or an administrator.
+        """Adds a tag to an interface. Interface constraints can match the tag during allocation. Requires the owner or
+        an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.
@@ -1186,10 +1196,10 @@ class AsyncInterfaces(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Interface:
-        """Removes a tag. Needs the owner or an administrator.
+        """Removes a tag from an interface. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such interface.

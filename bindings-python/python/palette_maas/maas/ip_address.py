@@ -13,53 +13,53 @@ from .._native import ANY, List
 
 
 class IpAddress(Model):
-    """An address that MAAS keeps account of."""
+    """An IP address that MAAS tracks."""
 
     __slots__ = ()
 
     @property
     def ip(self) -> str | None:
-        """The address."""
+        """The IP address."""
         return self._get("ip")
 
     @property
     def alloc_type(self) -> int:
-        """How it came: 4 is reserved by a user, 6 was observed."""
+        """How the address was allocated, such as 4 (reserved by a user) or 6 (discovered)."""
         return self._get("alloc_type")
 
     @property
     def alloc_type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `alloc_type`."""
         return self._get("alloc_type_name")
 
     @property
     def subnet(self) -> maas.Subnet | None:
-        """The subnet."""
+        """The subnet that contains the IP address."""
         return self._get("subnet")
 
     @property
     def interface_set(self) -> list[maas.Interface]:
-        """The interfaces that have it."""
+        """The interfaces that use the address."""
         return self._get("interface_set")
 
     @property
     def owner(self) -> maas.User | None:
-        """Who reserved it."""
+        """The user who reserved the address."""
         return self._get("owner")
 
     @property
     def created(self) -> datetime | None:
-        """When it came."""
+        """When the IP address was created."""
         return self._get("created")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the IP address."""
         return self._get("resource_uri")
 
 
 class IpAddresses(Calls):
-    """Addresses that users reserve, outside of machines."""
+    """Manages IP addresses that users reserve for use outside MAAS machines."""
 
     __slots__ = ()
 
@@ -73,14 +73,14 @@ class IpAddresses(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[IpAddress]:
-        """The addresses that the user has reserved, or those that the filter lets through.
+        """Lists the IP addresses that you have reserved, or those that match the filter.
 
         Args:
-            ip: This address.
-            all: Whether to list those of all users. Needs an administrator.
-            owner: The user who reserved them. Needs an administrator.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            ip: Only this IP address.
+            all: Whether to include the addresses of all users. Requires admin permissions.
+            owner: Only addresses reserved by this user. Requires admin permissions.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("IpAddresses.list", {"ip": ip, "all": all, "owner": owner, "extra": extra}, timeout)
 
@@ -95,19 +95,19 @@ class IpAddresses(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> IpAddress:
-        """Reserves an address.
+        """Reserves an IP address.
 
         Args:
-            subnet: The subnet, by network, e.g. `10.10.0.0/24`.
-            ip: The address.
-            hostname: The name it gets in DNS.
-            mac_address: The MAC address that gets it by DHCP.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The CIDR of the subnet to reserve a free address in, such as `10.10.0.0/24`.
+            ip: The specific IP address to reserve.
+            hostname: The DNS hostname to assign to the address.
+            mac_address: The MAC address that DHCP should lease the address to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if it is taken, `NotFoundError` if it is in a reserved range, `UnavailableError` if the
-                subnet has none left.
+            `AlreadyExistsError` if the address is in use. `NotFoundError` if it is in a reserved range.
+                `UnavailableError` if the subnet has no free addresses.
         """
         return self._client.invoke("IpAddresses.reserve", {
             "subnet": subnet,
@@ -127,16 +127,16 @@ class IpAddresses(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Gives an address free.
+        """Releases a reserved IP address.
 
         Args:
-            force: Whether it may be another user's. Needs an administrator.
-            discovered: Whether it may be one that was only observed.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            force: Whether to release the address even if another user reserved it. Requires admin permissions.
+            discovered: Whether to release an address that was discovered rather than reserved.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the user has not reserved it.
+            `BadRequestError` if you have not reserved the address.
         """
         self._client.invoke("IpAddresses.release", {
             "ip": ip,
@@ -147,7 +147,7 @@ class IpAddresses(Calls):
 
 
 class AsyncIpAddresses(Calls):
-    """Addresses that users reserve, outside of machines."""
+    """Manages IP addresses that users reserve for use outside MAAS machines."""
 
     __slots__ = ()
 
@@ -161,14 +161,14 @@ class AsyncIpAddresses(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[IpAddress]:
-        """The addresses that the user has reserved, or those that the filter lets through.
+        """Lists the IP addresses that you have reserved, or those that match the filter.
 
         Args:
-            ip: This address.
-            all: Whether to list those of all users. Needs an administrator.
-            owner: The user who reserved them. Needs an administrator.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            ip: Only this IP address.
+            all: Whether to include the addresses of all users. Requires admin permissions.
+            owner: Only addresses reserved by this user. Requires admin permissions.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("IpAddresses.list", {
             "ip": ip,
@@ -188,19 +188,19 @@ class AsyncIpAddresses(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> IpAddress:
-        """Reserves an address.
+        """Reserves an IP address.
 
         Args:
-            subnet: The subnet, by network, e.g. `10.10.0.0/24`.
-            ip: The address.
-            hostname: The name it gets in DNS.
-            mac_address: The MAC address that gets it by DHCP.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The CIDR of the subnet to reserve a free address in, such as `10.10.0.0/24`.
+            ip: The specific IP address to reserve.
+            hostname: The DNS hostname to assign to the address.
+            mac_address: The MAC address that DHCP should lease the address to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if it is taken, `NotFoundError` if it is in a reserved range, `UnavailableError` if the
-                subnet has none left.
+            `AlreadyExistsError` if the address is in use. `NotFoundError` if it is in a reserved range.
+                `UnavailableError` if the subnet has no free addresses.
         """
         return await self._client.invoke("IpAddresses.reserve", {
             "subnet": subnet,
@@ -220,16 +220,16 @@ class AsyncIpAddresses(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Gives an address free.
+        """Releases a reserved IP address.
 
         Args:
-            force: Whether it may be another user's. Needs an administrator.
-            discovered: Whether it may be one that was only observed.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            force: Whether to release the address even if another user reserved it. Requires admin permissions.
+            discovered: Whether to release an address that was discovered rather than reserved.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the user has not reserved it.
+            `BadRequestError` if you have not reserved the address.
         """
         await self._client.invoke("IpAddresses.release", {
             "ip": ip,

@@ -13,58 +13,58 @@ from .._native import KEEP, List
 
 
 IpRangeType = Literal["dynamic", "reserved"]
-"""What a range of addresses is for.
+"""The purpose of an IP range.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `dynamic`: MAAS's DHCP gives them out.
-* `reserved`: MAAS leaves them alone; on a subnet that it does not manage, it uses only these.
+* `dynamic`: MAAS leases these addresses through DHCP.
+* `reserved`: On a managed subnet, MAAS never assigns these addresses. On an unmanaged subnet, it assigns only these.
 """
 
 
 class IpRange(Model):
-    """A range of addresses that is kept for something."""
+    """A reserved or dynamic range of IP addresses in a subnet."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the IP range."""
         return self._get("id")
 
     @property
     def kind(self) -> IpRangeType:
-        """What it is for."""
+        """Whether the range is dynamic or reserved."""
         return self._get("kind")
 
     @property
     def start_ip(self) -> str:
-        """The first address."""
+        """The first IP address of the range."""
         return self._get("start_ip")
 
     @property
     def end_ip(self) -> str:
-        """The last address."""
+        """The last IP address of the range."""
         return self._get("end_ip")
 
     @property
     def subnet(self) -> maas.Subnet | None:
-        """The subnet."""
+        """The subnet that contains the IP range."""
         return self._get("subnet")
 
     @property
     def user(self) -> maas.User | None:
-        """Who made it."""
+        """The user who created the range."""
         return self._get("user")
 
     @property
     def comment(self) -> str:
-        """Free text."""
+        """A comment on the IP range."""
         return self._get("comment")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the IP range."""
         return self._get("resource_uri")
 
     @other_name
@@ -74,25 +74,25 @@ class IpRange(Model):
 
 
 class IpRanges(Calls):
-    """Ranges of addresses that are kept for something."""
+    """Manages reserved and dynamic IP ranges."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[IpRange]:
-        """All ranges.
+        """Lists all IP ranges.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("IpRanges.list", {}, timeout)
 
     @checked
     def get(self, ip_range: int | IpRange, *, timeout: float | timedelta | None = None) -> IpRange:
-        """One range.
+        """Gets an IP range.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip range.
@@ -111,16 +111,16 @@ class IpRanges(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> IpRange:
-        """Keeps the addresses from the first to the last one. A dynamic range needs an administrator.
+        """Creates a reserved or dynamic IP range. A dynamic range requires admin permissions.
 
         Args:
-            subnet: The number of the subnet. Default: the one that has the addresses.
-            comment: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The ID of the subnet. Default: the subnet that contains the range.
+            comment: A comment on the IP range.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if one of them is in use, in another range or outside the subnet.
+            `BadRequestError` if an address is in use, in another range or outside the subnet.
         """
         return self._client.invoke("IpRanges.create", {
             "kind": kind,
@@ -142,14 +142,15 @@ class IpRanges(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> IpRange:
-        """Changes a range. Needs the owner or an administrator.
+        """Updates an IP range. Requires the owner or an administrator.
 
         Args:
-            start_ip: The first address.
-            end_ip: The last address.
-            comment: Free text. MAAS keeps the old one where an empty one is given. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            start_ip: The first IP address of the range.
+            end_ip: The last IP address of the range.
+            comment: A comment on the range. MAAS ignores an empty value and keeps the existing comment. `None` clears
+                it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip range.
@@ -164,10 +165,11 @@ class IpRanges(Calls):
 
     @checked
     def delete(self, ip_range: int | IpRange, *, timeout: float | timedelta | None = None) -> bool:
-        """Gives the addresses of a range free. Answers whether there was one. Needs the owner or an administrator.
+        """Deletes an IP range, which frees its addresses. Returns whether it existed. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip range.
@@ -176,25 +178,25 @@ class IpRanges(Calls):
 
 
 class AsyncIpRanges(Calls):
-    """Ranges of addresses that are kept for something."""
+    """Manages reserved and dynamic IP ranges."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[IpRange]:
-        """All ranges.
+        """Lists all IP ranges.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("IpRanges.list", {}, timeout)
 
     @checked
     async def get(self, ip_range: int | IpRange, *, timeout: float | timedelta | None = None) -> IpRange:
-        """One range.
+        """Gets an IP range.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip range.
@@ -213,16 +215,16 @@ class AsyncIpRanges(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> IpRange:
-        """Keeps the addresses from the first to the last one. A dynamic range needs an administrator.
+        """Creates a reserved or dynamic IP range. A dynamic range requires admin permissions.
 
         Args:
-            subnet: The number of the subnet. Default: the one that has the addresses.
-            comment: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The ID of the subnet. Default: the subnet that contains the range.
+            comment: A comment on the IP range.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if one of them is in use, in another range or outside the subnet.
+            `BadRequestError` if an address is in use, in another range or outside the subnet.
         """
         return await self._client.invoke("IpRanges.create", {
             "kind": kind,
@@ -244,14 +246,15 @@ class AsyncIpRanges(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> IpRange:
-        """Changes a range. Needs the owner or an administrator.
+        """Updates an IP range. Requires the owner or an administrator.
 
         Args:
-            start_ip: The first address.
-            end_ip: The last address.
-            comment: Free text. MAAS keeps the old one where an empty one is given. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            start_ip: The first IP address of the range.
+            end_ip: The last IP address of the range.
+            comment: A comment on the range. MAAS ignores an empty value and keeps the existing comment. `None` clears
+                it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip range.
@@ -266,10 +269,11 @@ class AsyncIpRanges(Calls):
 
     @checked
     async def delete(self, ip_range: int | IpRange, *, timeout: float | timedelta | None = None) -> bool:
-        """Gives the addresses of a range free. Answers whether there was one. Needs the owner or an administrator.
+        """Deletes an IP range, which frees its addresses. Returns whether it existed. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip range.

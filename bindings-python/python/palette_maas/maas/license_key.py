@@ -16,45 +16,45 @@ class LicenseKey(Model):
 
     @property
     def osystem(self) -> str:
-        """The operating system, e.g. `windows`."""
+        """The operating system, such as `windows`."""
         return self._get("osystem")
 
     @property
     def distro_series(self) -> str:
-        """The release, e.g. `win2012r2`."""
+        """The release, such as `win2012r2`."""
         return self._get("distro_series")
 
     @property
     def license_key(self) -> str:
-        """The key."""
+        """The licence key."""
         return self._get("license_key")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the licence key."""
         return self._get("resource_uri")
 
 
 class LicenseKeys(Calls):
-    """Licence keys of operating systems."""
+    """Manages licence keys for operating systems such as Windows."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[LicenseKey]:
-        """All licence keys. Needs an administrator.
+        """Lists all licence keys. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("LicenseKeys.list", {}, timeout)
 
     @checked
     def get(self, osystem: str, distro_series: str, *, timeout: float | timedelta | None = None) -> LicenseKey:
-        """The key for one release. Needs an administrator.
+        """Gets the licence key for an OS release. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such license key.
@@ -70,13 +70,14 @@ class LicenseKeys(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> LicenseKey:
-        """Stores the key for a release whose image is there. Needs an administrator.
+        """Stores the licence key for an OS release. MAAS must already have an image for the release. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such image, or it takes no such key.
+            `BadRequestError` if the image does not exist or does not accept this key.
         """
         return self._client.invoke("LicenseKeys.create", {
             "osystem": osystem,
@@ -93,10 +94,10 @@ class LicenseKeys(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> LicenseKey:
-        """Changes the key for a release. Needs an administrator.
+        """Updates the licence key for an OS release. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such license key.
@@ -109,10 +110,10 @@ class LicenseKeys(Calls):
 
     @checked
     def delete(self, osystem: str, distro_series: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes the key for a release. Answers whether there was one. Needs an administrator.
+        """Deletes the licence key for an OS release. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such license key.
@@ -121,25 +122,25 @@ class LicenseKeys(Calls):
 
 
 class AsyncLicenseKeys(Calls):
-    """Licence keys of operating systems."""
+    """Manages licence keys for operating systems such as Windows."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[LicenseKey]:
-        """All licence keys. Needs an administrator.
+        """Lists all licence keys. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("LicenseKeys.list", {}, timeout)
 
     @checked
     async def get(self, osystem: str, distro_series: str, *, timeout: float | timedelta | None = None) -> LicenseKey:
-        """The key for one release. Needs an administrator.
+        """Gets the licence key for an OS release. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such license key.
@@ -158,13 +159,14 @@ class AsyncLicenseKeys(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> LicenseKey:
-        """Stores the key for a release whose image is there. Needs an administrator.
+        """Stores the licence key for an OS release. MAAS must already have an image for the release. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no such image, or it takes no such key.
+            `BadRequestError` if the image does not exist or does not accept this key.
         """
         return await self._client.invoke("LicenseKeys.create", {
             "osystem": osystem,
@@ -181,10 +183,10 @@ class AsyncLicenseKeys(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> LicenseKey:
-        """Changes the key for a release. Needs an administrator.
+        """Updates the licence key for an OS release. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such license key.
@@ -197,10 +199,10 @@ class AsyncLicenseKeys(Calls):
 
     @checked
     async def delete(self, osystem: str, distro_series: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes the key for a release. Answers whether there was one. Needs an administrator.
+        """Deletes the licence key for an OS release. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such license key.

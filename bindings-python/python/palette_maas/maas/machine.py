@@ -16,26 +16,26 @@ from .._typing import NotRequired, TypedDict
 
 
 AfterFailure = Literal["release", "mark_broken", "keep"]
-"""What becomes of a machine whose deployment failed.
+"""What to do with a machine whose deployment failed.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `release`: It is given back.
-* `mark_broken`: It is marked as broken, so that nobody gets it until it was repaired. That is for machines whose installation failed; those
-that took too long, or that MAAS refused to deploy, are given back.
-* `keep`: It stays as it is, for somebody to look at.
+* `release`: Release the machine.
+* `mark_broken`: Mark the machine as Broken, so that it is not allocated again until it is repaired. Applies only if the
+installation failed. A machine that timed out, or that MAAS refused to deploy, is released instead.
+* `keep`: Leave the machine in its current state for investigation.
 """
 
 
 ChangeKind = Literal["present", "added", "changed", "removed"]
-"""What happened to a machine.
+"""The kind of change that a watch reports.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `present`: It was there when the watch began.
-* `added`: The filter lets it through now.
-* `changed`: It is another one than before.
-* `removed`: The filter does not let it through any more, or it is gone.
+* `present`: The machine matched the filter when the watch started.
+* `added`: The machine has started to match the filter.
+* `changed`: The machine has changed since it was last reported.
+* `removed`: The machine no longer matches the filter, or was deleted.
 """
 
 
@@ -64,31 +64,31 @@ NodeStatus = Literal[
     "Testing",
     "Failed testing",
 ]
-"""Where a machine stands in its life.
+"""The lifecycle status of a machine.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `New`: Enlisted, not commissioned yet.
-* `Commissioning`: Being inspected.
-* `Failed commissioning`: Inspection failed.
-* `Missing`: Cannot be contacted.
-* `Ready`: Free for use.
-* `Reserved`: Set aside for a user.
-* `Deployed`: Running an operating system for its owner.
-* `Retired`: Taken out of service.
-* `Broken`: Marked as broken.
-* `Deploying`: Being installed.
-* `Allocated`: Has an owner, not deployed.
-* `Failed deployment`: Installation failed.
-* `Releasing`: Being given back.
-* `Releasing failed`: Giving back failed.
-* `Disk erasing`: Disks are being erased.
-* `Failed disk erasing`: Erasing failed.
-* `Rescue mode`: In rescue mode.
-* `Entering rescue mode`: Going into rescue mode.
-* `Failed to enter rescue mode`: Did not get into rescue mode.
-* `Exiting rescue mode`: Coming back from rescue mode.
-* `Failed to exit rescue mode`: Did not come back from rescue mode.
+* `New`: The machine is enlisted but not yet commissioned.
+* `Commissioning`: MAAS is commissioning the machine to inventory its hardware.
+* `Failed commissioning`: Commissioning failed.
+* `Missing`: MAAS cannot contact the machine.
+* `Ready`: The machine is commissioned and available for allocation.
+* `Reserved`: The machine is reserved for a user.
+* `Deployed`: The machine is running an operating system for its owner.
+* `Retired`: The machine has been taken out of service.
+* `Broken`: The machine is marked as broken.
+* `Deploying`: MAAS is installing an operating system on the machine.
+* `Allocated`: The machine is allocated to a user but not yet deployed.
+* `Failed deployment`: The deployment failed.
+* `Releasing`: The machine is being released.
+* `Releasing failed`: Releasing the machine failed.
+* `Disk erasing`: MAAS is erasing the machine's disks.
+* `Failed disk erasing`: Erasing the disks failed.
+* `Rescue mode`: The machine is in rescue mode.
+* `Entering rescue mode`: The machine is entering rescue mode.
+* `Failed to enter rescue mode`: The machine failed to enter rescue mode.
+* `Exiting rescue mode`: The machine is exiting rescue mode.
+* `Failed to exit rescue mode`: The machine failed to exit rescue mode.
 * `Testing`: Hardware tests are running.
 * `Failed testing`: Hardware tests failed.
 """
@@ -141,7 +141,7 @@ NodeStatusName = Literal[
     "retired",
     "testing",
 ]
-"""What calls take for a `NodeStatus`: what people see, or the server's own name."""
+"""A `NodeStatus` as an argument: either its display name or its name in the API."""
 
 
 class MachineStatus:
@@ -175,14 +175,14 @@ class MachineStatus:
 
 
 PowerState = Literal["on", "off", "unknown", "error"]
-"""Whether a machine is on, as far as MAAS knows.
+"""The power state of a machine, as last seen by MAAS.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `on`: On.
-* `off`: Off.
-* `unknown`: Not known.
-* `error`: The power controller could not be asked.
+* `on`: The machine is powered on.
+* `off`: The machine is powered off.
+* `unknown`: The power state is unknown.
+* `error`: MAAS could not query the BMC.
 """
 
 
@@ -201,22 +201,22 @@ ScriptStatus = Literal[
     "Applying custom network configuration",
     "Failed to apply custom network configuration",
 ]
-"""How a set of scripts ended, or how far it is.
+"""The status of a script or a set of scripts.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Unknown`: There are no results.
-* `Pending`: Not begun.
-* `Running`: Under way.
-* `Passed`: Good.
-* `Failed`: Bad.
-* `Timed out`: Took too long.
-* `Aborted`: Stopped by somebody.
-* `Degraded`: Works, but not well.
-* `Installing dependencies`: Installing what the script needs.
-* `Failed installing dependencies`: What the script needs could not be installed.
-* `Skipped`: Left out.
-* `Applying custom network configuration`: Applying a network configuration.
+* `Unknown`: No script results are available.
+* `Pending`: The script has not started.
+* `Running`: The script is running.
+* `Passed`: The script passed.
+* `Failed`: The script failed.
+* `Timed out`: The script exceeded its time limit.
+* `Aborted`: The script was aborted.
+* `Degraded`: The hardware works, but the script found it degraded.
+* `Installing dependencies`: The script's dependencies are being installed.
+* `Failed installing dependencies`: The script's dependencies could not be installed.
+* `Skipped`: The script was skipped.
+* `Applying custom network configuration`: The network configuration is being applied before the script runs.
 * `Failed to apply custom network configuration`: The network configuration could not be applied.
 """
 
@@ -248,37 +248,39 @@ ScriptStatusName = Literal[
     "timedout",
     "unknown",
 ]
-"""What calls take for a `ScriptStatus`: what people see, or the server's own name."""
+"""A `ScriptStatus` as an argument: either its display name or its name in the API."""
 
 
 StorageLayout = Literal["flat", "lvm", "bcache", "vmfs6", "vmfs7", "custom", "blank"]
-"""How MAAS divides the disks by itself.
+"""A built-in MAAS storage layout.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `flat`: One partition for everything.
-* `lvm`: One logical volume for everything.
-* `bcache`: One partition behind a fast disk.
-* `vmfs6`: VMware ESXi 6.
-* `vmfs7`: VMware ESXi 7.
-* `custom`: What a commissioning script reported.
-* `blank`: Not at all.
+* `flat`: A single root partition on the boot disk.
+* `lvm`: A single LVM logical volume for the root filesystem.
+* `bcache`: A root partition that is cached by a fast disk through bcache.
+* `vmfs6`: The layout for VMware ESXi 6.
+* `vmfs7`: The layout for VMware ESXi 7.
+* `custom`: The custom layout that a commissioning script defined.
+* `blank`: No storage configuration.
 """
 
 
 class ConstraintMatches(Model):
-    """Which devices met the labelled constraints of an allocation."""
+    """The devices that matched the labelled constraints of an allocation."""
 
     __slots__ = ()
 
     @property
     def storage(self) -> dict[str, list[Any]]:
-        """By the label of a storage constraint: numbers of block devices, or `partition:` and a number."""
+        """The matching block device IDs, keyed by storage constraint label. A partition appears as `partition:` followed
+        by its ID.
+        """
         return self._get("storage")
 
     @property
     def interfaces(self) -> dict[str, list[int]]:
-        """By the label of an interface constraint: numbers of interfaces."""
+        """The matching interface IDs, keyed by interface constraint label."""
         return self._get("interfaces")
 
 
@@ -289,207 +291,214 @@ class DefaultGateways(Model):
 
     @property
     def ipv4(self) -> Gateway:
-        """For IPv4."""
+        """The default IPv4 gateway."""
         return self._get("ipv4")
 
     @property
     def ipv6(self) -> Gateway:
-        """For IPv6."""
+        """The default IPv6 gateway."""
         return self._get("ipv6")
 
 
 class DeployCheck(Model):
-    """Whether one machine can be deployed."""
+    """The result of checking whether a machine can be deployed."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The machine's name."""
+        """The hostname of the machine."""
         return self._get("hostname")
 
     @property
     def deployable(self) -> bool:
-        """Whether nothing stands in the way for certain."""
+        """Whether the check found no fatal problem."""
         return self._get("deployable")
 
     @property
     def problems(self) -> list[DeployProblem]:
-        """What does, and what may."""
+        """All problems that were found, both fatal and non-fatal."""
         return self._get("problems")
 
     @property
     def wiped_disks(self) -> list[str]:
-        """The disks whose beginning the deployment clears: all that MAAS knows, with and without partitions. None if it runs from
-        memory.
+        """The disks that the deployment wipes the start of: every disk that MAAS knows, partitioned or not. Empty for an
+        ephemeral deployment.
         """
         return self._get("wiped_disks")
 
 
 class DeployOptions(TypedDict):
-    """How to deploy a machine. Nothing set: the server's default operating system."""
+    """Options for deploying a machine. With no options set, MAAS deploys its default operating system."""
 
     distro_series: NotRequired[str]
-    """The release: `jammy`, `ubuntu/jammy`, or `custom/name` for an uploaded image."""
+    """The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image."""
     hwe_kernel: NotRequired[str]
-    """The kernel, e.g. `ga-22.04`."""
+    """The kernel to deploy, such as `ga-22.04`."""
     user_data: NotRequired[str | bytes]
-    """What cloud-init gets: plain text or bytes."""
+    """The cloud-init user data, as plain text or bytes."""
     user_data_base64: NotRequired[str | Secret[str]]
-    """The same if it is in base64 already."""
+    """The cloud-init user data, already base64-encoded. An alternative to `user_data`."""
     agent_name: NotRequired[str]
-    """A name of the caller's choice by which the machine is found again, if it is not allocated yet."""
+    """A label of your choice for finding the machine later. Used only if the machine is not yet allocated."""
     comment: NotRequired[str]
     """A comment for the event log."""
     bridge_all: NotRequired[bool]
-    """Whether to make a bridge on each interface."""
+    """Whether to create a bridge on each configured interface."""
     bridge_type: NotRequired[str]
-    """`standard` or `ovs`."""
+    """The bridge type: `standard` or `ovs`."""
     bridge_stp: NotRequired[bool]
-    """Whether the bridges run the spanning tree protocol."""
+    """Whether to enable the Spanning Tree Protocol (STP) on the bridges."""
     bridge_fd: NotRequired[int]
     """The bridges' forward delay, in seconds."""
     ephemeral: NotRequired[bool]
-    """Whether to run from memory and leave the disks alone."""
+    """Whether to deploy the OS in memory without touching the disks."""
     keep_disks: NotRequired[str | maas.BlockDevice | Sequence[str | maas.BlockDevice]]
-    """Disks, by name, whose content stays. Their entries are deleted from MAAS, which then leaves them alone; commissioning or
-    hardware sync brings the entries back. The machine must be Ready. Needs an administrator.
+    """The names of disks whose data to preserve. They are removed from the machine's record in MAAS so that deployment
+    does not wipe them. Commissioning or hardware sync adds them again. The machine must be Ready. Requires admin
+    permissions.
     """
     wait: NotRequired[bool]
-    """Whether `MachineHandle.deploy` answers once the machine is Deployed. For a time limit of your own, call
-    `MachineHandle.wait_deployed` instead.
+    """Whether `MachineHandle.deploy` waits until the machine is Deployed. To set your
+    own timeout, call `MachineHandle.wait_deployed` instead.
     """
     install_rackd: NotRequired[bool]
-    """Whether to make it a rack controller. MAAS refuses that by now.
-    Only versions up to 3.8 know it.
+    """Whether to install a rack controller on the machine. Current MAAS versions reject this option.
+    Supported up to version 3.8.
     """
     install_kvm: NotRequired[bool]
-    """Whether to make it a KVM host. Needs an administrator.
-    Only versions up to 3.8 know it.
+    """Whether to set up the machine as a KVM host. Requires admin permissions.
+    Supported up to version 3.8.
     """
     register_vmhost: NotRequired[bool]
-    """Whether to make it an LXD host. Needs an administrator.
-    Only versions 3.0 to 3.8 know it.
+    """Whether to set up the machine as an LXD VM host. Requires admin permissions.
+    Supported in versions 3.0 to 3.8.
     """
     enable_hw_sync: NotRequired[bool]
-    """Whether hardware changes are reported while it is deployed.
-    Needs version 3.2 or newer.
+    """Whether the deployed machine periodically reports hardware changes to MAAS.
+    Requires version 3.2 or later.
     """
     enable_kernel_crash_dump: NotRequired[bool]
-    """Whether a kernel crash is dumped.
-    Needs version 3.6 or newer.
+    """Whether kernel crash dumps are enabled.
+    Requires version 3.6 or later.
     """
     vcenter_registration: NotRequired[bool]
     """Whether an ESXi host is registered with vCenter."""
     license_key: NotRequired[str | Secret[str]]
     """The licence key of a Windows image."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class DeployProblem(Model):
-    """What stands in the way of a deployment."""
+    """A problem that prevents, or may prevent, a deployment."""
 
     __slots__ = ()
 
     @property
     def code(self) -> str:
-        """What it is: `status`, `locked`, `owner`, `power`, `root_filesystem`, `storage`, `network`, `addresses`, `image`,
-        `kernel`, `tests`, `right`, `reserved`, `user_data` or `unreadable`.
+        """The problem category: `status`, `locked`, `owner`, `power`, `root_filesystem`, `storage`, `network`,
+        `addresses`, `image`, `kernel`, `tests`, `right`, `reserved`, `user_data` or `unreadable`.
         """
         return self._get("code")
 
     @property
     def message(self) -> str:
-        """The same in words, with what to do."""
+        """A description of the problem and how to fix it."""
         return self._get("message")
 
     @property
     def fatal(self) -> bool:
-        """Whether the deployment fails for certain; else it may."""
+        """Whether the problem is certain to make the deployment fail. If false, the deployment might still succeed."""
         return self._get("fatal")
 
 
 class Deployment(Model):
-    """A deployment that succeeded, perhaps not with the first machine."""
+    """The result of deploying one machine, including any earlier attempts that failed."""
 
     __slots__ = ()
 
     @property
     def machine(self) -> Machine:
-        """The machine that is Deployed."""
+        """The machine that was deployed."""
         return self._get("machine")
 
     @property
     def failed(self) -> list[Diagnosis]:
-        """The machines that failed before it, and why."""
+        """A diagnosis of each machine that failed before this one succeeded."""
         return self._get("failed")
 
     @property
     def skipped(self) -> list[DeployCheck]:
-        """The machines that were free and could not be deployed, and why. Nothing was done with them."""
+        """The Ready machines that were skipped because they failed the pre-deployment check, with the reasons. They were
+        not changed.
+        """
         return self._get("skipped")
 
 
 class Deployments(Model):
-    """Machines that were deployed by one call."""
+    """The result of deploying several machines in one call."""
 
     __slots__ = ()
 
     @property
     def machines(self) -> list[Machine]:
-        """The machines that are Deployed."""
+        """The machines that were deployed."""
         return self._get("machines")
 
     @property
     def failed(self) -> list[Diagnosis]:
-        """The machines that failed, and why. Others took their places."""
+        """A diagnosis of each machine that failed and was replaced by another."""
         return self._get("failed")
 
     @property
     def skipped(self) -> list[DeployCheck]:
-        """The machines that were free and could not be deployed, and why. Nothing was done with them."""
+        """The Ready machines that were skipped because they failed the pre-deployment check, with the reasons. They were
+        not changed.
+        """
         return self._get("skipped")
 
 
 class Diagnosis(Model):
-    """Why a machine is in the state that it is in, as far as the server tells."""
+    """The information that MAAS has about why a machine is in its current status."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The machine's name."""
+        """The hostname of the machine."""
         return self._get("hostname")
 
     @property
     def status_name(self) -> str:
-        """Its status, as the server shows it."""
+        """The display name of the machine's status."""
         return self._get("status_name")
 
     @property
     def reason(self) -> str:
-        """The server's own words, or the end of the installer's log where these only refer to it; empty if there are none."""
+        """The failure message from MAAS, or empty if there is none. If the message only points to the installation log,
+        this is the end of that log.
+        """
         return self._get("reason")
 
     @property
     def failed_scripts(self) -> list[FailedScript]:
-        """The scripts that failed last."""
+        """The scripts that failed in the most recent run."""
         return self._get("failed_scripts")
 
     @property
     def events(self) -> list[maas.Event]:
-        """The latest events, the newest first."""
+        """The machine's most recent events, newest first."""
         return self._get("events")
 
 
@@ -500,49 +509,49 @@ class FailedScript(Model):
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the script."""
         return self._get("name")
 
     @property
     def status(self) -> ScriptStatus:
-        """How it ended."""
+        """The final status of the script."""
         return self._get("status")
 
     @property
     def exit_status(self) -> int | None:
-        """The exit status."""
+        """The exit status of the script."""
         return self._get("exit_status")
 
     @property
     def output(self) -> str:
-        """The end of what it wrote."""
+        """The last part of the script's output."""
         return self._get("output")
 
 
 class Gateway(Model):
-    """A default gateway."""
+    """A machine's default gateway for one IP version."""
 
     __slots__ = ()
 
     @property
     def gateway_ip(self) -> str | None:
-        """Its address."""
+        """The IP address of the gateway."""
         return self._get("gateway_ip")
 
     @property
     def link_id(self) -> int | None:
-        """The number of the link that leads to it, if one was chosen."""
+        """The ID of the subnet link that provides the gateway, if one was selected."""
         return self._get("link_id")
 
 
 class HardwareInfo(Model):
-    """What the firmware says about the hardware; `Unknown` where it says nothing."""
+    """Hardware details reported by the firmware. A value that the firmware does not report is `Unknown`."""
 
     __slots__ = ()
 
     @property
     def system_vendor(self) -> str:
-        """The maker of the system."""
+        """The system vendor."""
         return self._get("system_vendor")
 
     @property
@@ -552,7 +561,7 @@ class HardwareInfo(Model):
 
     @property
     def system_family(self) -> str:
-        """The system's family."""
+        """The system's product family."""
         return self._get("system_family")
 
     @property
@@ -562,7 +571,7 @@ class HardwareInfo(Model):
 
     @property
     def system_sku(self) -> str:
-        """The system's stock-keeping unit."""
+        """The system's SKU."""
         return self._get("system_sku")
 
     @property
@@ -572,12 +581,12 @@ class HardwareInfo(Model):
 
     @property
     def cpu_model(self) -> str:
-        """The processor's model."""
+        """The CPU model."""
         return self._get("cpu_model")
 
     @property
     def mainboard_vendor(self) -> str:
-        """The maker of the mainboard."""
+        """The mainboard vendor."""
         return self._get("mainboard_vendor")
 
     @property
@@ -597,12 +606,12 @@ class HardwareInfo(Model):
 
     @property
     def mainboard_firmware_vendor(self) -> str:
-        """The maker of the firmware."""
+        """The firmware vendor."""
         return self._get("mainboard_firmware_vendor")
 
     @property
     def mainboard_firmware_date(self) -> str:
-        """The firmware's date."""
+        """The firmware release date."""
         return self._get("mainboard_firmware_date")
 
     @property
@@ -612,7 +621,7 @@ class HardwareInfo(Model):
 
     @property
     def chassis_vendor(self) -> str:
-        """The maker of the chassis."""
+        """The chassis vendor."""
         return self._get("chassis_vendor")
 
     @property
@@ -632,13 +641,13 @@ class HardwareInfo(Model):
 
 
 class HugePages(Model):
-    """Memory pages of one size."""
+    """The huge pages of one page size on a NUMA node."""
 
     __slots__ = ()
 
     @property
     def total(self) -> int:
-        """How much memory, in bytes."""
+        """The total memory in huge pages of this size, in bytes."""
         return self._get("total")
 
     @property
@@ -648,72 +657,72 @@ class HugePages(Model):
 
 
 class Machine(Model):
-    """A machine.
+    """A machine in MAAS, with its status, hardware, storage and network configuration.
 
-    Where the server sends `null` or nothing, text is empty, lists are empty and numbers are 0; a field that may
-    have no value says so by its type.
+    This is a snapshot from the time of the request. To act on the machine, use `MachineHandle`.
+    If MAAS omits a field or sends `null`, strings and lists are empty, numbers are 0, and optional fields are `None`.
     """
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The key: six characters that never change."""
+        """The system ID: a permanent six-character identifier."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The name without domain."""
+        """The hostname, without the domain."""
         return self._get("hostname")
 
     @property
     def fqdn(self) -> str:
-        """The name with domain."""
+        """The fully qualified domain name."""
         return self._get("fqdn")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the machine."""
         return self._get("description")
 
     @property
     def domain(self) -> maas.Domain | None:
-        """The DNS domain."""
+        """The DNS domain of the machine."""
         return self._get("domain")
 
     @property
     def hardware_uuid(self) -> str | None:
-        """The UUID that the firmware tells."""
+        """The hardware UUID reported by the firmware."""
         return self._get("hardware_uuid")
 
     @property
     def hardware_info(self) -> HardwareInfo:
-        """What the firmware says about the hardware."""
+        """Hardware details reported by the firmware, such as vendor, model and serial number."""
         return self._get("hardware_info")
 
     @property
     def status(self) -> NodeStatus:
-        """The status."""
+        """The lifecycle status, such as Ready or Deployed."""
         return self._get("status")
 
     @property
     def status_name(self) -> str:
-        """The status as the server shows it."""
+        """The display name of the status."""
         return self._get("status_name")
 
     @property
     def status_action(self) -> str | None:
-        """The type of the latest event."""
+        """The type of the machine's most recent event."""
         return self._get("status_action")
 
     @property
     def status_message(self) -> str | None:
-        """What the latest event says."""
+        """The message of the machine's most recent event."""
         return self._get("status_message")
 
     @property
     def error_description(self) -> str:
-        """Why the machine is broken."""
+        """The reason why the machine is marked as Broken."""
         return self._get("error_description")
 
     @property
@@ -723,192 +732,192 @@ class Machine(Model):
 
     @property
     def owner_data(self) -> dict[str, str]:
-        """The same as `workload_annotations`, under its older name."""
+        """The older name for `workload_annotations`. Has the same content."""
         return self._get("owner_data")
 
     @property
     def workload_annotations(self) -> dict[str, str]:
-        """Notes of the owner. They last until the machine is Ready again."""
+        """Key-value annotations set by the owner. MAAS clears them when the machine returns to Ready."""
         return self._get("workload_annotations")
 
     @property
     def locked(self) -> bool:
-        """Whether it is protected from being released, deleted or switched."""
+        """Whether the machine is locked, which prevents release, deletion and power changes."""
         return self._get("locked")
 
     @property
     def zone(self) -> maas.Zone | None:
-        """The availability zone."""
+        """The availability zone of the machine."""
         return self._get("zone")
 
     @property
     def pool(self) -> maas.ResourcePool | None:
-        """The resource pool; nodes that are not machines have none."""
+        """The resource pool. Not set for devices and controllers."""
         return self._get("pool")
 
     @property
     def tag_names(self) -> list[str]:
-        """Tags."""
+        """The tags of the machine."""
         return self._get("tag_names")
 
     @property
     def architecture(self) -> str:
-        """The architecture, e.g. `amd64/generic`."""
+        """The architecture, such as `amd64/generic`."""
         return self._get("architecture")
 
     @property
     def cpu_count(self) -> int:
-        """Processor cores."""
+        """The number of CPU cores."""
         return self._get("cpu_count")
 
     @property
     def cpu_speed(self) -> int:
-        """The processor's speed, in MHz; 0 if unknown."""
+        """The CPU speed, in MHz, or 0 if unknown."""
         return self._get("cpu_speed")
 
     @property
     def memory(self) -> int:
-        """Memory, in MiB."""
+        """The amount of memory, in MiB."""
         return self._get("memory")
 
     @property
     def swap_size(self) -> int | None:
-        """Swap space, in bytes; `None` for the default."""
+        """The swap size, in bytes. `None` means the default size."""
         return self._get("swap_size")
 
     @property
     def storage(self) -> float:
-        """All disks, in MB (10⁶ bytes)."""
+        """The total size of all disks, in MB (10⁶ bytes)."""
         return self._get("storage")
 
     @property
     def numanode_set(self) -> list[NumaNode]:
-        """NUMA nodes."""
+        """The NUMA nodes of the machine."""
         return self._get("numanode_set")
 
     @property
     def power_type(self) -> str:
-        """How it is switched, e.g. `ipmi`, `redfish`, `virsh`, `manual`; empty if not configured."""
+        """The power driver, such as `ipmi`, `redfish`, `virsh` or `manual`. Empty if power control is not configured."""
         return self._get("power_type")
 
     @property
     def power_state(self) -> PowerState:
-        """Whether it is on."""
+        """The power state of the machine."""
         return self._get("power_state")
 
     @property
     def bios_boot_method(self) -> str | None:
-        """`pxe`, `uefi`, …"""
+        """The firmware boot method, such as `pxe` or `uefi`."""
         return self._get("bios_boot_method")
 
     @property
     def netboot(self) -> bool:
-        """Whether it boots from the network next time."""
+        """Whether the machine will boot from the network on its next start."""
         return self._get("netboot")
 
     @property
     def osystem(self) -> str:
-        """The operating system, e.g. `ubuntu`; empty until it is deployed."""
+        """The operating system, such as `ubuntu`. Empty until the machine is deployed."""
         return self._get("osystem")
 
     @property
     def distro_series(self) -> str:
-        """The release, e.g. `jammy`; empty until it is deployed."""
+        """The OS release, such as `jammy`. Empty until the machine is deployed."""
         return self._get("distro_series")
 
     @property
     def hwe_kernel(self) -> str | None:
-        """The kernel, e.g. `ga-22.04`."""
+        """The kernel that the machine is deployed with, such as `ga-22.04`."""
         return self._get("hwe_kernel")
 
     @property
     def min_hwe_kernel(self) -> str | None:
-        """The oldest kernel that it may run."""
+        """The minimum kernel version that the machine may run."""
         return self._get("min_hwe_kernel")
 
     @property
     def ephemeral_deploy(self) -> bool:
-        """Whether it runs from memory."""
+        """Whether the OS is deployed in memory instead of on disk."""
         return self._get("ephemeral_deploy")
 
     @property
     def enable_kernel_crash_dump(self) -> bool:
-        """Whether a kernel crash is dumped."""
+        """Whether kernel crash dumps are enabled."""
         return self._get("enable_kernel_crash_dump")
 
     @property
     def enable_hw_sync(self) -> bool:
-        """Whether hardware changes are reported while it is deployed."""
+        """Whether the deployed machine periodically reports hardware changes to MAAS."""
         return self._get("enable_hw_sync")
 
     @property
     def last_sync(self) -> str | None:
-        """When hardware changes were last reported."""
+        """When the last hardware sync happened."""
         return self._get("last_sync")
 
     @property
     def next_sync(self) -> str | None:
-        """When hardware changes are to be reported next."""
+        """When the next hardware sync is due."""
         return self._get("next_sync")
 
     @property
     def sync_interval(self) -> int | None:
-        """The time between reports, in seconds."""
+        """The interval between hardware syncs, in seconds."""
         return self._get("sync_interval")
 
     @property
     def ip_addresses(self) -> list[str]:
-        """Its addresses."""
+        """The IP addresses of the machine."""
         return self._get("ip_addresses")
 
     @property
     def address_ttl(self) -> int | None:
-        """The time to live of its DNS records, in seconds; `None` for the domain's."""
+        """The TTL of the machine's DNS records, in seconds. `None` means the domain's TTL."""
         return self._get("address_ttl")
 
     @property
     def interface_set(self) -> list[maas.Interface]:
-        """Network interfaces."""
+        """The network interfaces of the machine."""
         return self._get("interface_set")
 
     @property
     def boot_interface(self) -> maas.Interface | None:
-        """The interface that it boots from."""
+        """The interface that the machine network-boots from."""
         return self._get("boot_interface")
 
     @property
     def default_gateways(self) -> DefaultGateways:
-        """Default gateways."""
+        """The default IPv4 and IPv6 gateways."""
         return self._get("default_gateways")
 
     @property
     def disable_ipv4(self) -> bool:
-        """Whether IPv4 is off when deployed."""
+        """Whether IPv4 is disabled on the deployed machine."""
         return self._get("disable_ipv4")
 
     @property
     def boot_disk(self) -> maas.BlockDevice | None:
-        """The disk that it boots from."""
+        """The disk that the machine boots from."""
         return self._get("boot_disk")
 
     @property
     def blockdevice_set(self) -> list[maas.BlockDevice]:
-        """All block devices."""
+        """All block devices, both physical and virtual."""
         return self._get("blockdevice_set")
 
     @property
     def physicalblockdevice_set(self) -> list[maas.BlockDevice]:
-        """The disks among them."""
+        """The physical disks."""
         return self._get("physicalblockdevice_set")
 
     @property
     def virtualblockdevice_set(self) -> list[maas.BlockDevice]:
-        """Those among them that are made of others."""
+        """The virtual block devices, such as logical volumes, RAIDs and bcaches."""
         return self._get("virtualblockdevice_set")
 
     @property
     def iscsiblockdevice_set(self) -> list[maas.BlockDevice]:
-        """iSCSI devices; only before MAAS 3.0."""
+        """The iSCSI block devices. Only reported before MAAS 3.0."""
         return self._get("iscsiblockdevice_set")
 
     @property
@@ -923,167 +932,167 @@ class Machine(Model):
 
     @property
     def bcaches(self) -> list[maas.Bcache]:
-        """Bcaches."""
+        """The bcache devices."""
         return self._get("bcaches")
 
     @property
     def cache_sets(self) -> list[maas.CacheSet]:
-        """The fast devices of bcaches."""
+        """The bcache cache sets."""
         return self._get("cache_sets")
 
     @property
     def special_filesystems(self) -> list[maas.Filesystem]:
-        """Filesystems that need no device, e.g. `tmpfs`."""
+        """Filesystems without a backing device, such as `tmpfs`."""
         return self._get("special_filesystems")
 
     @property
     def current_commissioning_result_id(self) -> int | None:
-        """The latest commissioning."""
+        """The ID of the most recent commissioning script set."""
         return self._get("current_commissioning_result_id")
 
     @property
     def current_installation_result_id(self) -> int | None:
-        """The latest installation."""
+        """The ID of the most recent installation script set."""
         return self._get("current_installation_result_id")
 
     @property
     def current_testing_result_id(self) -> int | None:
-        """The latest hardware tests."""
+        """The ID of the most recent hardware test script set."""
         return self._get("current_testing_result_id")
 
     @property
     def commissioning_status(self) -> ScriptStatus:
-        """How commissioning ended."""
+        """The status of the commissioning scripts."""
         return self._get("commissioning_status")
 
     @property
     def commissioning_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `commissioning_status`."""
         return self._get("commissioning_status_name")
 
     @property
     def testing_status(self) -> ScriptStatus:
-        """How the hardware tests ended."""
+        """The overall status of the hardware tests."""
         return self._get("testing_status")
 
     @property
     def testing_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `testing_status`."""
         return self._get("testing_status_name")
 
     @property
     def cpu_test_status(self) -> ScriptStatus:
-        """How the processor's tests ended."""
+        """The status of the CPU tests."""
         return self._get("cpu_test_status")
 
     @property
     def cpu_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `cpu_test_status`."""
         return self._get("cpu_test_status_name")
 
     @property
     def memory_test_status(self) -> ScriptStatus:
-        """How the memory's tests ended."""
+        """The status of the memory tests."""
         return self._get("memory_test_status")
 
     @property
     def memory_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `memory_test_status`."""
         return self._get("memory_test_status_name")
 
     @property
     def network_test_status(self) -> ScriptStatus:
-        """How the network's tests ended."""
+        """The status of the network tests."""
         return self._get("network_test_status")
 
     @property
     def network_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `network_test_status`."""
         return self._get("network_test_status_name")
 
     @property
     def storage_test_status(self) -> ScriptStatus:
-        """How the disks' tests ended."""
+        """The status of the storage tests."""
         return self._get("storage_test_status")
 
     @property
     def storage_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `storage_test_status`."""
         return self._get("storage_test_status_name")
 
     @property
     def interface_test_status(self) -> ScriptStatus:
-        """How the interfaces' tests ended."""
+        """The status of the network interface tests."""
         return self._get("interface_test_status")
 
     @property
     def interface_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `interface_test_status`."""
         return self._get("interface_test_status_name")
 
     @property
     def other_test_status(self) -> ScriptStatus:
-        """How all other tests ended."""
+        """The status of the tests that are in no other category."""
         return self._get("other_test_status")
 
     @property
     def other_test_status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `other_test_status`."""
         return self._get("other_test_status_name")
 
     @property
     def constraints_by_type(self) -> ConstraintMatches | None:
-        """Which devices met the constraints; only in the answer to an allocation."""
+        """The devices that matched the allocation constraints. Set only in an allocation response."""
         return self._get("constraints_by_type")
 
     @property
     def node_type(self) -> int:
-        """What kind of node it is; 0 is a machine."""
+        """The node type. 0 is a machine."""
         return self._get("node_type")
 
     @property
     def node_type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `node_type`."""
         return self._get("node_type_name")
 
     @property
     def is_dpu(self) -> bool:
-        """Whether it is a data processing unit."""
+        """Whether the machine is a data processing unit (DPU)."""
         return self._get("is_dpu")
 
     @property
     def parent(self) -> maas.Reference | None:
-        """The node that it is a part of."""
+        """The parent node, if any."""
         return self._get("parent")
 
     @property
     def pod(self) -> maas.Reference | None:
-        """The VM host on which it runs."""
+        """The VM host that runs the machine, if it is a VM."""
         return self._get("pod")
 
     @property
     def virtualmachine_id(self) -> int | None:
-        """The number of its virtual machine."""
+        """The ID of the virtual machine, if the machine is a VM."""
         return self._get("virtualmachine_id")
 
     @property
     def version(self) -> str | None:
-        """The version of MAAS that runs on it, if it is a controller."""
+        """The MAAS version, if the node is a controller."""
         return self._get("version")
 
     @property
     def service_set(self) -> list[maas.Service]:
-        """What runs on it, if it is a rack controller."""
+        """The services and their status, if the node is a rack controller."""
         return self._get("service_set")
 
     @property
     def unchanged(self) -> bool:
-        """Whether a call that changes it found it as asked, so that nothing was done."""
+        """`true` if the call that returned this machine changed nothing because it was already in the requested state."""
         return self._get("unchanged")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the machine."""
         return self._get("resource_uri")
 
     @other_name
@@ -1103,205 +1112,215 @@ class Machine(Model):
 
 
 class MachineChange(Model):
-    """Something that happened to a machine."""
+    """A change to a machine, as reported by a watch."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> ChangeKind:
-        """What happened."""
+        """The kind of change."""
         return self._get("kind")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """Its host name, as it was last."""
+        """The last known hostname of the machine."""
         return self._get("hostname")
 
     @property
     def machine(self) -> Machine | None:
-        """The machine as it is now; `None` if it was removed."""
+        """The current state of the machine, or `None` if it was removed."""
         return self._get("machine")
 
 
 class MachineFilter(TypedDict):
-    """Which machines to list. All conditions must hold; several values of one condition are alternatives, except tags,
-    which must all be there. A machine of which the user may see nothing is left out.
+    """A filter for listing machines.
 
-    An unknown zone, pool or tag is an error; an unknown hostname or system id is an empty list.
+    A machine must match every field that you set. Several values in one field are alternatives, except for tags, which
+    must all be present. Machines that you cannot see are omitted.
+
+    An unknown zone, resource pool or tag is an error. An unknown hostname or system ID matches nothing.
     """
 
     hostname: NotRequired[str | Sequence[str]]
-    """The name without domain, exact in case."""
+    """Only machines with one of these hostnames, without the domain. Case-sensitive."""
     system_id: NotRequired[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned]]
-    """The system id. A request holds some 250 of them."""
+    """Only machines with one of these system IDs. One request can hold about 250 IDs."""
     mac_address: NotRequired[str | Sequence[str]]
-    """The MAC address of any interface."""
+    """Only machines that have an interface with one of these MAC addresses."""
     zone: NotRequired[str | maas.Zone | Sequence[str | maas.Zone]]
-    """The availability zone, by name."""
+    """Only machines in one of these availability zones."""
     not_zone: NotRequired[str | maas.Zone | Sequence[str | maas.Zone]]
-    """Not in these availability zones."""
+    """Excludes machines in these availability zones."""
     pool: NotRequired[str | maas.ResourcePool | Sequence[str | maas.ResourcePool]]
-    """The resource pool, by name."""
+    """Only machines in one of these resource pools."""
     not_pool: NotRequired[str | maas.ResourcePool | Sequence[str | maas.ResourcePool]]
-    """Not in these resource pools."""
+    """Excludes machines in these resource pools."""
     tags: NotRequired[str | Sequence[str]]
-    """All of these tags."""
+    """Only machines that have all of these tags."""
     not_tags: NotRequired[str | Sequence[str]]
-    """None of these tags."""
+    """Excludes machines that have any of these tags."""
     status: NotRequired[NodeStatusName | Sequence[NodeStatusName]]
-    """The status."""
+    """Only machines with one of these statuses."""
     owner: NotRequired[str | Sequence[str]]
-    """The owner's user name.
-    Needs version 3.3 or newer.
+    """Only machines owned by one of these users.
+    Requires version 3.3 or later.
     """
     power_state: NotRequired[PowerState | Sequence[PowerState]]
-    """Whether it is on.
-    Needs version 3.3 or newer.
+    """Only machines in one of these power states.
+    Requires version 3.3 or later.
     """
     architecture: NotRequired[str | Sequence[str]]
-    """The architecture, e.g. `amd64` or `amd64/generic`."""
+    """Only machines with one of these architectures, such as `amd64` or `amd64/generic`."""
     domain: NotRequired[str | maas.Domain | Sequence[str | maas.Domain]]
-    """The DNS domain, by name."""
+    """Only machines in one of these DNS domains."""
     agent_name: NotRequired[str | Sequence[str]]
-    """The name that was given at allocation. It is forgotten as soon as a release begins."""
+    """Only machines that were allocated with one of these agent names. MAAS clears the agent name as soon as a release
+    starts.
+    """
     not_hostname: NotRequired[str | Sequence[str]]
-    """None of these names.
-    Needs version 3.3 or newer.
+    """Excludes machines with these hostnames.
+    Requires version 3.3 or later.
     """
     not_system_id: NotRequired[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned]]
-    """None of these system ids.
-    Needs version 3.3 or newer.
+    """Excludes machines with these system IDs.
+    Requires version 3.3 or later.
     """
     not_status: NotRequired[NodeStatusName | Sequence[NodeStatusName]]
-    """None of these statuses.
-    Needs version 3.3 or newer.
+    """Excludes machines with these statuses.
+    Requires version 3.3 or later.
     """
     not_owner: NotRequired[str | Sequence[str]]
-    """None of these owners.
-    Needs version 3.3 or newer.
+    """Excludes machines owned by these users.
+    Requires version 3.3 or later.
     """
     not_domain: NotRequired[str | maas.Domain | Sequence[str | maas.Domain]]
-    """Not in these DNS domains, by name.
-    Needs version 3.3 or newer.
+    """Excludes machines in these DNS domains.
+    Requires version 3.3 or later.
     """
     not_architecture: NotRequired[str | Sequence[str]]
-    """None of these architectures.
-    Needs version 3.3 or newer.
+    """Excludes machines with these architectures.
+    Requires version 3.3 or later.
     """
     min_cpu: NotRequired[int]
-    """At least so many processor cores."""
+    """Minimum number of CPU cores."""
     min_memory_mib: NotRequired[int]
-    """At least so much memory, in MiB."""
+    """Minimum memory, in MiB."""
     disk_constraints: NotRequired[Sequence[maas.DiskConstraint | Mapping[str, Any]]]
-    """Disks like these."""
+    """Only machines with disks that satisfy these constraints."""
     interface_constraints: NotRequired[Sequence[maas.InterfaceConstraint | Mapping[str, Any]]]
-    """Interfaces like these."""
+    """Only machines with network interfaces that satisfy these constraints."""
     storage: NotRequired[str]
-    """The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`."""
+    """Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to `disk_constraints`."""
     interfaces: NotRequired[str]
-    """The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`."""
+    """Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to `interface_constraints`."""
     subnets: NotRequired[str | Sequence[str]]
-    """Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number."""
+    """Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or `space:…`."""
     not_subnets: NotRequired[str | Sequence[str]]
-    """Connected to none of these subnets."""
+    """Excludes machines connected to any of these subnets."""
     vlans: NotRequired[str | Sequence[str]]
-    """Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a number."""
+    """Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`, `fabric:…` or
+    `id:…`.
+    """
     not_vlans: NotRequired[str | Sequence[str]]
-    """Connected to none of these VLANs."""
+    """Excludes machines connected to any of these VLANs."""
     fabrics: NotRequired[str | Sequence[str]]
-    """Connected to one of these fabrics, by name."""
+    """Only machines connected to a fabric with one of these names."""
     not_fabrics: NotRequired[str | Sequence[str]]
-    """Connected to none of these fabrics."""
+    """Excludes machines connected to any of these fabrics."""
     min_link_speed: NotRequired[int]
-    """At least so fast a connection, in Mbit/s."""
+    """Minimum link speed, in Mbit/s."""
     devices: NotRequired[str | Sequence[str]]
-    """With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`.
-    Needs version 3.0 or newer.
+    """Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`.
+    Requires version 3.0 or later.
     """
     pod: NotRequired[str]
-    """On this VM host, by name.
-    Only versions up to 3.8 know it.
+    """Only machines on the VM host with this name.
+    Supported up to version 3.8.
     """
     not_pod: NotRequired[str]
-    """Not on this VM host.
-    Only versions up to 3.8 know it.
+    """Excludes machines on the VM host with this name.
+    Supported up to version 3.8.
     """
     pod_type: NotRequired[str]
-    """On a VM host of this type: `lxd` or `virsh`.
-    Only versions up to 3.8 know it.
+    """Only machines on a VM host of this type: `lxd` or `virsh`.
+    Supported up to version 3.8.
     """
     not_pod_type: NotRequired[str]
-    """On no VM host of this type.
-    Only versions up to 3.8 know it.
+    """Excludes machines on VM hosts of this type.
+    Supported up to version 3.8.
     """
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class NumaNode(Model):
-    """A NUMA node: processor cores and the memory next to them."""
+    """A NUMA node: a group of CPU cores and their local memory."""
 
     __slots__ = ()
 
     @property
     def index(self) -> int:
-        """The number."""
+        """The index of the NUMA node."""
         return self._get("index")
 
     @property
     def cores(self) -> list[int]:
-        """The numbers of its cores."""
+        """The indexes of the CPU cores in the NUMA node."""
         return self._get("cores")
 
     @property
     def memory(self) -> int:
-        """Its memory, in MiB."""
+        """The memory of the NUMA node, in MiB."""
         return self._get("memory")
 
     @property
     def hugepages_set(self) -> list[HugePages]:
-        """Its huge pages."""
+        """The huge pages of the NUMA node."""
         return self._get("hugepages_set")
 
 
 class Outcome(Model):
-    """What became of one machine among many."""
+    """The outcome of a bulk operation for one machine."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def done(self) -> bool:
-        """Whether it was done."""
+        """Whether the operation succeeded for this machine."""
         return self._get("done")
 
     @property
     def code(self) -> str | None:
-        """The error's code; `None` if it was done."""
+        """The error code, or `None` if the operation succeeded."""
         return self._get("code")
 
     @property
     def message(self) -> str | None:
-        """What went wrong, in words."""
+        """The error message, if the operation failed for this machine."""
         return self._get("message")
 
     @property
     def unchanged(self) -> bool:
-        """Whether there was nothing to do: the machine to delete is not there."""
+        """Whether nothing had to be done because the machine to delete did not exist."""
         return self._get("unchanged")
 
 
 class MachineHandle(Handle):
-    """One machine, by its system id. Nothing is sent until one of its calls is made."""
+    """Operates on one machine, identified by system ID or hostname.
+
+    Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
+    Creating the handle does not send a request.
+    """
 
     __slots__ = ()
 
@@ -1309,18 +1328,18 @@ class MachineHandle(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """The machine as it is now.
+        """Gets the current state of the machine.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none, `ForbiddenError` if it is another user's.
+            `NotFoundError` if the machine does not exist. `ForbiddenError` if it belongs to another user.
         """
         return self._client.invoke("MachineHandle.get", {"system_id": self.system_id}, timeout)
 
@@ -1345,28 +1364,29 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Changes the machine. Needs an administrator.
+        """Updates the machine's settings. Requires an administrator.
 
         Args:
-            hostname: The name without domain.
-            domain: The DNS domain, by name or number.
-            description: Free text. `None` clears it.
-            zone: The availability zone, by name.
-            pool: The resource pool, by name.
-            architecture: The architecture, e.g. `amd64/generic`.
-            min_hwe_kernel: The oldest kernel that it may run. `None` clears it.
-            swap_size: Swap space, in bytes; 0 for none. MAAS does not go back from it to the default. `None` clears it.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            disable_ipv4: Whether IPv4 is off when deployed.
-            cpu_count: Processor cores, where commissioning cannot tell them.
-            memory_mib: Memory, in MiB, where commissioning cannot tell it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            domain: The name or ID of the DNS domain.
+            description: A description of the machine. `None` clears it.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool.
+            architecture: The architecture, such as `amd64/generic`.
+            min_hwe_kernel: The minimum kernel version that the machine may run. `None` clears it.
+            swap_size: The swap size, in bytes, or 0 for no swap. Once set, MAAS cannot reset it to the default. `None`
+                clears it.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            disable_ipv4: Whether IPv4 is disabled on the deployed machine.
+            cpu_count: The number of CPU cores, for machines where commissioning cannot detect it.
+            memory_mib: The amount of memory, in MiB, for machines where commissioning cannot detect it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names the refused fields.
+            `BadRequestError` if a field is invalid. The error names the field.
         """
         return self._client.invoke("MachineHandle.update", {
             "system_id": self.system_id,
@@ -1389,13 +1409,13 @@ class MachineHandle(Handle):
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> bool:
-        """Removes the machine from MAAS. Answers whether there was one. Needs an administrator.
+        """Deletes the machine from MAAS. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is locked.
+            `ForbiddenError` if the machine is locked.
         """
         return self._client.invoke("MachineHandle.delete", {"system_id": self.system_id}, timeout)
 
@@ -1414,26 +1434,27 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Begins to find out what the machine has, and tests it; `MachineHandle.wait_ready` waits for the end, and so
-        does `wait`.
+        """Starts commissioning and hardware tests; use `MachineHandle.wait_ready` or `wait` to wait for the result.
 
         Args:
-            wait: Whether the call answers once commissioning and its tests are over. For a time limit of your own, call
+            wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            skip_bmc_config: Whether to leave the power controller alone.
-            skip_networking: Whether to leave the network's configuration alone.
-            skip_storage: Whether to leave the disks' configuration alone.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests after it; `none` for none. Default: those with the tag
-                `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            skip_bmc_config: Whether to skip BMC configuration.
+            skip_networking: Whether to keep the existing network configuration.
+            skip_storage: Whether to keep the existing storage configuration.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
+                testing. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if its state forbids it or a script is unknown, `UnavailableError` if the power controller
-                cannot be reached. With `wait` also those of `MachineHandle.wait_tested`.
+            `BadRequestError` if the machine's status does not allow commissioning or a script is unknown.
+                `UnavailableError` if the BMC is unreachable. With `wait`, also the errors of
+                `MachineHandle.wait_tested`.
         """
         return self._client.invoke("MachineHandle.commission", {
             "system_id": self.system_id,
@@ -1459,20 +1480,21 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Begins to test the machine's hardware; `MachineHandle.wait_tested` waits for the end, and so does `wait`.
+        """Starts hardware tests on the machine. To wait for the result, set `wait` or call `MachineHandle.wait_tested`.
 
         Args:
-            wait: Whether the call answers once the tests are over. For a time limit of your own, call
+            wait: Whether to wait until the tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            testing_scripts: Names and tags of the tests. Default: those with the tag `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            testing_scripts: The names or tags of the tests to run. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if its state forbids it, or a test is unknown or does not fit. With `wait` also those of
-                `MachineHandle.wait_tested`.
+            `BadRequestError` if the machine's status does not allow testing, or a test is unknown or does not apply.
+                With `wait`, also the errors of `MachineHandle.wait_tested`.
         """
         return self._client.invoke("MachineHandle.test", {
             "system_id": self.system_id,
@@ -1490,13 +1512,13 @@ class MachineHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Lets the machine pass although tests failed. Needs an administrator.
+        """Overrides failed hardware tests so that the machine can be used. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if none did.
+            `StateConflictError` if no test has failed.
         """
         return self._client.invoke("MachineHandle.override_failed_testing", {
             "system_id": self.system_id,
@@ -1505,25 +1527,26 @@ class MachineHandle(Handle):
 
     @checked
     def rescue_mode(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Starts the machine from the network, for repairs over SSH. Needs an administrator.
+        """Boots the machine into rescue mode, an ephemeral environment that you can reach over SSH. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if its state forbids it.
+            `StateConflictError` if the machine's status does not allow rescue mode.
         """
         return self._client.invoke("MachineHandle.rescue_mode", {"system_id": self.system_id}, timeout)
 
     @checked
     def exit_rescue_mode(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Ends the rescue mode; the machine comes back to the state that it had. Needs an administrator.
+        """Exits rescue mode and returns the machine to its previous status. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while something else is going on.
+            `StateConflictError` if another operation is in progress.
         """
         return self._client.invoke("MachineHandle.exit_rescue_mode", {"system_id": self.system_id}, timeout)
 
@@ -1545,25 +1568,25 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Divides the machine's disks anew. What was configured is gone. Needs an administrator.
+        """Applies a storage layout, replacing the machine's existing storage configuration. Requires an administrator.
 
         Args:
-            boot_size: The size of `/boot`; 0 for none of its own.
-            root_size: The size of the root partition. Default: all that is left.
-            root_device: The disk, by number. Default: the one that it boots from.
-            vg_name: The volume group's name, with `lvm`. Default `vgroot`.
-            lv_name: The logical volume's name, with `lvm`. Default `lvroot`.
-            lv_size: The logical volume's size, with `lvm`. Default: all that is left.
-            cache_device: The fast disk, by number, with `bcache`. MAAS up to 3.8 takes the smallest with the tag `ssd`,
-                whatever this says.
-            cache_mode: What the cache does with what is written, with `bcache`.
-            cache_size: The size of the cache, with `bcache`. Default: the whole disk.
-            cache_no_part: Whether the cache is the whole disk rather than a partition, with `bcache`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            boot_size: The size of the `/boot` partition, in bytes, or 0 for no separate partition.
+            root_size: The size of the root partition, in bytes. Default: the remaining space.
+            root_device: The ID of the disk for the root partition. Default: the boot disk.
+            vg_name: The volume group name for the `lvm` layout. Default: `vgroot`.
+            lv_name: The logical volume name for the `lvm` layout. Default: `lvroot`.
+            lv_size: The logical volume size for the `lvm` layout, in bytes. Default: the remaining space.
+            cache_device: The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the
+                smallest disk tagged `ssd`.
+            cache_mode: The write policy for the `bcache` layout.
+            cache_size: The cache size for the `bcache` layout, in bytes. Default: the whole disk.
+            cache_no_part: Whether the `bcache` layout uses the whole cache disk instead of a partition.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the machine is neither Ready nor Allocated, `BadRequestError` if the layout does not
+            `StateConflictError` if the machine is neither Ready nor Allocated. `BadRequestError` if the layout does not
                 fit its disks.
         """
         return self._client.invoke("MachineHandle.set_storage_layout", {
@@ -1591,13 +1614,14 @@ class MachineHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Mounts a filesystem that needs no device, e.g. `tmpfs`. Needs the owner or an administrator.
+        """Mounts a special filesystem that has no backing device, such as `tmpfs`. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if something else is mounted there.
+            `BadRequestError` if the mount point is already in use.
         """
         return self._client.invoke("MachineHandle.mount_special", {
             "system_id": self.system_id,
@@ -1608,13 +1632,13 @@ class MachineHandle(Handle):
 
     @checked
     def unmount_special(self, mount_point: str, *, timeout: float | timedelta | None = None) -> Machine:
-        """Unmounts a filesystem that needs no device. Needs the owner or an administrator.
+        """Unmounts a special filesystem, such as `tmpfs`. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if nothing like it is mounted there.
+            `BadRequestError` if no special filesystem is mounted at this path.
         """
         return self._client.invoke("MachineHandle.unmount_special", {
             "system_id": self.system_id,
@@ -1623,10 +1647,10 @@ class MachineHandle(Handle):
 
     @checked
     def clear_default_gateways(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Lets MAAS choose the default gateways. Needs an administrator.
+        """Clears the machine's default gateways so that MAAS chooses them automatically. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -1635,10 +1659,11 @@ class MachineHandle(Handle):
 
     @checked
     def restore_default_configuration(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Gives the machine the network and storage that commissioning would give it. Needs an administrator.
+        """Resets the machine's network and storage configuration to the commissioning defaults. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -1649,10 +1674,10 @@ class MachineHandle(Handle):
 
     @checked
     def restore_networking_configuration(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Gives the machine the network that commissioning would give it. Needs an administrator.
+        """Resets the machine's network configuration to the commissioning defaults. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -1663,10 +1688,10 @@ class MachineHandle(Handle):
 
     @checked
     def restore_storage_configuration(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Gives the machine the storage that commissioning would give it. Needs an administrator.
+        """Resets the machine's storage configuration to the commissioning defaults. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -1677,10 +1702,11 @@ class MachineHandle(Handle):
 
     @checked
     def details(self, *, timeout: float | timedelta | None = None) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the machine. The result is a BSON document with the fields `lshw` and
+        `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -1689,25 +1715,25 @@ class MachineHandle(Handle):
 
     @checked
     def curtin_config(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """How the machine is being installed, in YAML. It holds credentials.
+        """Gets the curtin installer configuration, as YAML. The result contains credentials.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is not being deployed.
+            `BadRequestError` if the machine is not being deployed.
         """
         return self._client.invoke("MachineHandle.curtin_config", {"system_id": self.system_id}, timeout)
 
     @checked
     def token(self, *, timeout: float | timedelta | None = None) -> Secret[str] | None:
-        """The key with which the machine itself speaks to MAAS; `None` before it is deployed.
+        """Gets the token that the machine uses to authenticate to MAAS. Returns `None` before deployment.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the machine belongs to another user.
         """
         return self._client.invoke("MachineHandle.token", {"system_id": self.system_id}, timeout)
 
@@ -1738,46 +1764,53 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Begins to deploy the machine. A Ready one is allocated to the caller first.
+        """Starts deploying an operating system on the machine. A Ready machine is allocated to you first.
 
-        The answer is the machine as Deploying; `MachineHandle.wait_deployed` waits for the end, and so does `wait`.
-        Unless it runs from memory, the beginning of every disk that MAAS knows is cleared, also of disks without
-        partitions: `Machines.check_deployment` names them, and `keep_disks` keeps what is on some.
+        Returns while the machine is still Deploying. To wait for the result, set `wait` or call
+        `MachineHandle.wait_deployed`.
+
+        Unless the deployment is ephemeral, it wipes the start of every disk that MAAS knows, including unpartitioned
+        disks. `Machines.check_deployment` lists those disks, and `keep_disks` preserves the ones you name.
 
         Args:
-            distro_series: The release: `jammy`, `ubuntu/jammy`, or `custom/name` for an uploaded image.
-            hwe_kernel: The kernel, e.g. `ga-22.04`.
-            user_data: What cloud-init gets: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
-            agent_name: A name of the caller's choice by which the machine is found again, if it is not allocated yet.
+            distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
+                uploaded image.
+            hwe_kernel: The kernel to deploy, such as `ga-22.04`.
+            user_data: The cloud-init user data, as plain text or bytes.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
+            agent_name: A label of your choice for finding the machine later. Used only if the machine is not yet
+                allocated.
             comment: A comment for the event log.
-            bridge_all: Whether to make a bridge on each interface.
-            bridge_type: `standard` or `ovs`.
-            bridge_stp: Whether the bridges run the spanning tree protocol.
+            bridge_all: Whether to create a bridge on each configured interface.
+            bridge_type: The bridge type: `standard` or `ovs`.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridges.
             bridge_fd: The bridges' forward delay, in seconds.
-            ephemeral: Whether to run from memory and leave the disks alone.
-            keep_disks: Disks, by name, whose content stays. Their entries are deleted from MAAS, which then leaves them
-                alone; commissioning or hardware sync brings the entries back. The machine must be Ready. Needs an
-                administrator.
-            wait: Whether `MachineHandle.deploy` answers once the machine is Deployed. For a time limit of your own,
-                call `MachineHandle.wait_deployed` instead.
-            install_rackd: Whether to make it a rack controller. MAAS refuses that by now. Only versions up to 3.8 know
-                it.
-            install_kvm: Whether to make it a KVM host. Needs an administrator. Only versions up to 3.8 know it.
-            register_vmhost: Whether to make it an LXD host. Needs an administrator. Only versions 3.0 to 3.8 know it.
-            enable_hw_sync: Whether hardware changes are reported while it is deployed. Needs version 3.2 or newer.
-            enable_kernel_crash_dump: Whether a kernel crash is dumped. Needs version 3.6 or newer.
+            ephemeral: Whether to deploy the OS in memory without touching the disks.
+            keep_disks: The names of disks whose data to preserve. They are removed from the machine's record in MAAS so
+                that deployment does not wipe them. Commissioning or hardware sync adds them again. The machine must be
+                Ready. Requires admin permissions.
+            wait: Whether `MachineHandle.deploy` waits until the machine is Deployed. To set your own timeout, call
+                `MachineHandle.wait_deployed` instead.
+            install_rackd: Whether to install a rack controller on the machine. Current MAAS versions reject this
+                option. Supported up to version 3.8.
+            install_kvm: Whether to set up the machine as a KVM host. Requires admin permissions. Supported up to
+                version 3.8.
+            register_vmhost: Whether to set up the machine as an LXD VM host. Requires admin permissions. Supported in
+                versions 3.0 to 3.8.
+            enable_hw_sync: Whether the deployed machine periodically reports hardware changes to MAAS. Requires version
+                3.2 or later.
+            enable_kernel_crash_dump: Whether kernel crash dumps are enabled. Requires version 3.6 or later.
             vcenter_registration: Whether an ESXi host is registered with vCenter.
             license_key: The licence key of a Windows image.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` in any other state, `BadRequestError` for an unknown release, `UnavailableError` if the
-                power controller cannot be reached or the addresses are used up: the machine then stays as it was or
-                Allocated. With `keep_disks` also `InvalidInputError` for a disk that cannot be kept and
-                `ForbiddenError` to anybody but an administrator, both before anything is done. With `wait` also those
-                of `MachineHandle.wait_deployed`.
+            `StateConflictError` if the machine is neither Ready nor Allocated. `BadRequestError` if the OS release is
+                unknown. `UnavailableError` if the BMC is unreachable or no IP addresses are free; the machine keeps its
+                status or becomes Allocated. With `keep_disks`, `InvalidInputError` if a disk cannot be kept and
+                `ForbiddenError` if you are not an admin, both before anything changes. With `wait`, also the errors of
+                `MachineHandle.wait_deployed`.
         """
         return self._client.invoke("MachineHandle.deploy", {
             "system_id": self.system_id,
@@ -1818,28 +1851,29 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Gives the machine back. One that is Ready or Releasing already is no error. Needs the owner or an
-        administrator.
+        """Releases the machine, which returns it to the Ready state. Has no effect on a Ready or Releasing machine. You
+        must be the owner or an admin.
 
-        The answer is the machine as Releasing; `MachineHandle.wait_released` waits for the end, and so does `wait`.
+        Returns while the machine is still Releasing. To wait for the result, set `wait` or call
+        `MachineHandle.wait_released`.
 
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' own secure erasure where they have one; with `erase`. A region that
-                erases the disks of every released machine does it in its own way (`disk_erase_with_secure_erase`,
-                `disk_erase_with_quick_erase`).
-            quick_erase: Whether to erase only the beginning and the end; with `erase`.
-            force: Whether to release a VM host with its machines.
-            scripts: Scripts to run before the release. Needs version 3.5 or newer.
-            wait: Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it
-                is, call `MachineHandle.wait_released` instead.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+                erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
+                settings apply instead.
+            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            force: Whether to release the machine even if it is a VM host, together with its VMs.
+            scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
+            wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
+                `MachineHandle.wait_released` instead.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's or locked, `StateConflictError` in a state that forbids it. With
-                `wait` also those of `MachineHandle.wait_released`.
+            `ForbiddenError` if the machine is locked or belongs to another user. `StateConflictError` if its status
+                does not allow a release. With `wait`, also the errors of `MachineHandle.wait_released`.
         """
         return self._client.invoke("MachineHandle.release", {
             "system_id": self.system_id,
@@ -1855,14 +1889,14 @@ class MachineHandle(Handle):
 
     @checked
     def abort(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Stops what is going on: commissioning, deploying, testing, erasing. The answer still shows the old state; a
-        deployment that is stopped leaves the machine Allocated. Needs the owner or an administrator.
+        """Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the
+        old status. An aborted deployment leaves the machine Allocated. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if nothing is going on.
+            `StateConflictError` if no operation is in progress.
         """
         return self._client.invoke("MachineHandle.abort", {"system_id": self.system_id, "comment": comment}, timeout)
 
@@ -1876,17 +1910,17 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Switches the machine on. An Allocated one is deployed by it. Needs the owner or an administrator.
+        """Powers on the machine. Powering on an Allocated machine deploys it. Requires the owner or an administrator.
 
         Args:
-            user_data: What cloud-init gets if this deploys the machine: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
+            user_data: The cloud-init user data, as plain text or bytes. Used if powering on deploys the machine.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if it is not allocated.
+            `StateConflictError` if the machine is not allocated.
         """
         return self._client.invoke("MachineHandle.power_on", {
             "system_id": self.system_id,
@@ -1905,17 +1939,17 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine | None:
-        """Switches the machine off. Nothing is answered if nothing was switched: MAAS cannot do it for this machine, as
-        its power type is `manual`. Needs the owner or an administrator.
+        """Powers off the machine. Returns `None` if MAAS cannot control its power because the power type is `manual`.
+        Requires the owner or an administrator.
 
         Args:
-            stop_mode: `hard` (the default) or `soft`, which asks the operating system.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is locked, `UnavailableError` if the power controller cannot be reached.
+            `ForbiddenError` if the machine is locked. `UnavailableError` if the BMC is unreachable.
         """
         return self._client.invoke("MachineHandle.power_off", {
             "system_id": self.system_id,
@@ -1926,22 +1960,22 @@ class MachineHandle(Handle):
 
     @checked
     def query_power_state(self, *, timeout: float | timedelta | None = None) -> PowerState:
-        """Asks the power controller whether the machine is on.
+        """Queries the BMC for the machine's power state.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if the power controller cannot be reached.
+            `UnavailableError` if the BMC is unreachable.
         """
         return self._client.invoke("MachineHandle.query_power_state", {"system_id": self.system_id}, timeout)
 
     @checked
     def power_parameters(self, *, timeout: float | timedelta | None = None) -> Secret[dict[str, Any]]:
-        """How the machine is switched, passwords included. Needs an administrator.
+        """Gets the machine's power parameters, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -1950,39 +1984,39 @@ class MachineHandle(Handle):
 
     @checked
     def lock(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Protects a Deployed or Deploying machine from being released, deleted or switched. Needs the owner or an
-        administrator.
+        """Locks a Deployed or Deploying machine to prevent release, deletion and power changes. Requires the owner or
+        an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` in any other state.
+            `StateConflictError` if the machine has any other status.
         """
         return self._client.invoke("MachineHandle.lock", {"system_id": self.system_id, "comment": comment}, timeout)
 
     @checked
     def unlock(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Ends the protection that `lock` gave: the machine can be released, deleted and switched again. Needs the
-        owner or an administrator.
+        """Unlocks the machine to allow release, deletion and power changes again. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the machine belongs to another user.
         """
         return self._client.invoke("MachineHandle.unlock", {"system_id": self.system_id, "comment": comment}, timeout)
 
     @checked
     def mark_broken(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Marks the machine as broken and releases it. Only its owner may.
+        """Marks the machine as Broken and releases it. Only the machine's owner can do this.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` to anybody else, administrators included.
+            `ForbiddenError` if you are not the owner, even if you are an admin.
         """
         return self._client.invoke("MachineHandle.mark_broken", {
             "system_id": self.system_id,
@@ -1991,13 +2025,13 @@ class MachineHandle(Handle):
 
     @checked
     def mark_fixed(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Marks a broken machine as Ready. Needs an administrator.
+        """Marks a Broken machine as fixed, which makes it Ready. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if it is neither broken nor Ready.
+            `StateConflictError` if the machine is neither Broken nor Ready.
         """
         return self._client.invoke("MachineHandle.mark_fixed", {
             "system_id": self.system_id,
@@ -2006,11 +2040,11 @@ class MachineHandle(Handle):
 
     @checked
     def set_owner_data(self, data: Mapping[str, str], *, timeout: float | timedelta | None = None) -> Machine:
-        """Sets notes under the older name of `MachineHandle.set_workload_annotations`. Needs the owner or an
-        administrator.
+        """Sets workload annotations through the older API name. See `MachineHandle.set_workload_annotations`. Requires
+        the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `StateConflictError` if the machine has no owner.
@@ -2024,15 +2058,16 @@ class MachineHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Sets notes on a machine that has an owner. Other notes stay; an empty value removes one. They last until the
-        machine is Ready again. Needs the owner or an administrator. Needs version 3.0 or newer.
+        """Sets workload annotations on a machine that has an owner. Other annotations are kept, and an empty value
+        removes a key. MAAS clears all annotations when the machine returns to Ready. Requires the owner or an
+        administrator. Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the machine has no owner; `ServerError` for a key with characters other than
-                letters, digits, `.`, `-`, `_`.
+            `StateConflictError` if the machine has no owner. `ServerError` if a key contains characters other than
+                letters, digits, `.`, `-` and `_`.
         """
         return self._client.invoke("MachineHandle.set_workload_annotations", {
             "system_id": self.system_id,
@@ -2040,15 +2075,17 @@ class MachineHandle(Handle):
         }, timeout)
 
     def call(self, operation: str, /, *, timeout: float | timedelta | None = None, **fields: Any) -> Any:
-        """Any operation of the machine, for those that have no call of their own: `set_storage_layout` with
-        `storage_layout` `lvm`. The answer is what the server sends, as JSON or as text.
+        """Calls any MAAS operation on the machine by name. Use it for operations that have no dedicated method.
+
+        For example, pass the operation `set_storage_layout` with the field `storage_layout` set to `lvm`. Returns
+        the response as JSON or text.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
-            fields: What the operation takes, by name.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+            fields: The operation's parameters, as keyword arguments.
 
         Raises:
-            `BadRequestError` if the server has no such operation.
+            `BadRequestError` if MAAS does not have this operation.
         """
         return self._client.invoke("MachineHandle.call", {
             "system_id": self.system_id,
@@ -2085,45 +2122,48 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[maas.Difference]:
-        """What is not as the description says, with the steps that `MachineHandle.apply` takes. Nothing is changed.
+        """Compares the machine with a description, without changing anything. Returns the differences, with the steps
+        that `MachineHandle.apply` would run.
 
-        A deployment clears the beginning of every disk that MAAS knows, described or not: differences of devices
-        name them in `wiped_disks`. Disks that the description finds by their name alone stand in `found_by_name`,
-        with what to write instead.
+        Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
+        differences list those disks in `wiped_disks`. They also list, in `found_by_name`, the disks that are matched
+        only by name, with a stable identifier to use instead.
 
         Args:
-            hostname: The name without domain.
-            domain: The DNS domain, by name.
-            description: Free text.
-            zone: The availability zone, by name.
-            pool: The resource pool, by name.
-            tags: Tags that it has, beside others; those that do not exist are created.
-            remove_tags: Tags that it does not have.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            min_hwe_kernel: The oldest kernel that it may run.
-            kernel_opts: Kernel options, which MAAS keeps in a tag of their own.
-            tag_kernel_opts: The kernel options of its other tags, by tag, for a region that does not have these yet.
-            disks: Disks.
-            raids: Software RAIDs.
-            volume_groups: LVM volume groups.
-            bcaches: Slow devices behind fast ones.
-            interfaces: Cards.
-            bonds: Bonds.
-            vlans: Tagged VLANs.
-            bridges: Bridges.
-            remove: What goes unless it is described: names of RAIDs, volume groups, volumes, bcaches, bonds, VLANs and
-                bridges. The name of a disk stands for everything on it. What is gone already is no error.
-            only: Whether the description is complete where it says something: with `tags` all other tags go, with
-                devices everything else on all disks, with interfaces all other bonds, VLANs and bridges, and all
-                addresses that are not named.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool.
+            tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
+            remove_tags: Tags to remove from the machine.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            min_hwe_kernel: The minimum kernel version that the machine may run.
+            kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
+            tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
+                exist in the region yet.
+            disks: The physical disks and their layout.
+            raids: The software RAIDs to configure.
+            volume_groups: The LVM volume groups to configure.
+            bcaches: The bcache devices to configure.
+            interfaces: The physical network interfaces.
+            bonds: The network bonds to configure.
+            vlans: The tagged VLAN interfaces to configure.
+            bridges: The network bridges to configure.
+            remove: The names of RAIDs, volume groups, logical volumes, bcaches, bonds, VLANs and bridges to remove,
+                unless the description also defines them. A disk name removes everything on that disk. Names that no
+                longer exist are ignored.
+            only: Whether to remove everything that is not listed, in the sections that the description uses. With
+                `tags`, all other tags are removed. With storage, everything else on all disks is removed. With
+                interfaces, all other bonds, VLANs, bridges and IP addresses are removed.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` if the description does not fit the machine, if MAAS would refuse it, or if something
-                would be lost that it does not mention; `StateConflictError` if disks or interfaces differ that cannot
-                be changed in the machine's status.
+            `InvalidInputError` if the description does not match the hardware, MAAS would reject it, or it would
+                destroy something that it does not mention. `StateConflictError` if disks or interfaces differ but
+                cannot be changed in the machine's current status.
         """
         return self._client.invoke("MachineHandle.plan", {
             "system_id": self.system_id,
@@ -2181,47 +2221,51 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[str]:
-        """Makes the machine what the description says, and answers what was done: nothing, if it was so already. It
-        takes the steps that `MachineHandle.plan` shows. Disks can be changed while it is Ready, filesystems and
-        interfaces also while it is Allocated. Needs an administrator.
+        """Configures the machine to match a description. Requires admin permissions.
 
-        The machine is read again before each step. Where another program has changed it meanwhile, the rest is
-        planned anew.
+        Runs the steps that `MachineHandle.plan` shows and returns them. The list is empty if the machine is up to
+        date. Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed
+        while it is Allocated.
+
+        The machine is read again before each step. If another process has changed it, the remaining steps are
+        replanned.
 
         Args:
-            hostname: The name without domain.
-            domain: The DNS domain, by name.
-            description: Free text.
-            zone: The availability zone, by name.
-            pool: The resource pool, by name.
-            tags: Tags that it has, beside others; those that do not exist are created.
-            remove_tags: Tags that it does not have.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            min_hwe_kernel: The oldest kernel that it may run.
-            kernel_opts: Kernel options, which MAAS keeps in a tag of their own.
-            tag_kernel_opts: The kernel options of its other tags, by tag, for a region that does not have these yet.
-            disks: Disks.
-            raids: Software RAIDs.
-            volume_groups: LVM volume groups.
-            bcaches: Slow devices behind fast ones.
-            interfaces: Cards.
-            bonds: Bonds.
-            vlans: Tagged VLANs.
-            bridges: Bridges.
-            remove: What goes unless it is described: names of RAIDs, volume groups, volumes, bcaches, bonds, VLANs and
-                bridges. The name of a disk stands for everything on it. What is gone already is no error.
-            only: Whether the description is complete where it says something: with `tags` all other tags go, with
-                devices everything else on all disks, with interfaces all other bonds, VLANs and bridges, and all
-                addresses that are not named.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool.
+            tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
+            remove_tags: Tags to remove from the machine.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            min_hwe_kernel: The minimum kernel version that the machine may run.
+            kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
+            tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
+                exist in the region yet.
+            disks: The physical disks and their layout.
+            raids: The software RAIDs to configure.
+            volume_groups: The LVM volume groups to configure.
+            bcaches: The bcache devices to configure.
+            interfaces: The physical network interfaces.
+            bonds: The network bonds to configure.
+            vlans: The tagged VLAN interfaces to configure.
+            bridges: The network bridges to configure.
+            remove: The names of RAIDs, volume groups, logical volumes, bcaches, bonds, VLANs and bridges to remove,
+                unless the description also defines them. A disk name removes everything on that disk. Names that no
+                longer exist are ignored.
+            only: Whether to remove everything that is not listed, in the sections that the description uses. With
+                `tags`, all other tags are removed. With storage, everything else on all disks is removed. With
+                interfaces, all other bonds, VLANs, bridges and IP addresses are removed.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.plan`, before anything is changed, and those of the single steps. If a step fails, what
-                was changed is put back, except where another program has changed the same disks, interfaces or settings
-                since; `done`, `put_back` and `different` in the error's details say what was done and what is different
-                now.
+            The errors of `MachineHandle.plan`, before anything is changed, or the error of a failed step. If a step
+                fails, earlier changes are rolled back, except on disks, interfaces or settings that another process has
+                since changed. In the error details, `done`, `put_back` and `different` show what was applied, what was
+                rolled back and what still differs.
         """
         return self._client.invoke("MachineHandle.apply", {
             "system_id": self.system_id,
@@ -2252,50 +2296,52 @@ class MachineHandle(Handle):
 
     @checked
     def describe(self, *, timeout: float | timedelta | None = None) -> dict[str, Any]:
-        """The machine as it is, as a description that `MachineHandle.apply` takes, with names, tags and networks rather
-        than numbers. It is complete, and says so with `only`. Power parameters are left out, as they are secret.
-        Without `hostname` it fits other machines of the kind.
+        """Exports the machine's configuration as a description that `MachineHandle.apply` accepts.
+
+        The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power
+        parameters are omitted because they are secret. Remove `hostname` to apply it to other machines with the same
+        hardware.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.get`.
+            The same errors as `MachineHandle.get`.
         """
         return self._client.invoke("MachineHandle.describe", {"system_id": self.system_id}, timeout)
 
     @checked
     def diagnose(self, *, timeout: float | timedelta | None = None) -> Diagnosis:
-        """Why the machine is in the state that it is in: the server's words, the scripts that failed with the end of
-        their output, the latest events.
+        """Explains why the machine is in its current status. Collects the message from MAAS, the failed scripts with
+        the end of their output, and the most recent events.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.get`.
+            The same errors as `MachineHandle.get`.
         """
         return self._client.invoke("MachineHandle.diagnose", {"system_id": self.system_id}, timeout)
 
     @checked
     def installation_log(self, *, timeout: float | timedelta | None = None) -> str:
-        """What the installer wrote while it last installed the machine; empty until it has sent something. Secrets that
-        it repeats are left out.
+        """Gets the log of the machine's most recent installation. The log is empty until the installer sends output.
+        Secrets are redacted.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if MAAS has none.
+            `NotFoundError` if MAAS has no installation log for the machine.
         """
         return self._client.invoke("MachineHandle.installation_log", {"system_id": self.system_id}, timeout)
 
     @checked
     def interfaces(self, *, timeout: float | timedelta | None = None) -> List[maas.Interface]:
-        """Its network interfaces; `Interfaces` changes them.
+        """Lists the machine's network interfaces. Use `Interfaces` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2304,10 +2350,10 @@ class MachineHandle(Handle):
 
     @checked
     def block_devices(self, *, timeout: float | timedelta | None = None) -> List[maas.BlockDevice]:
-        """Its disks, partitions included; `BlockDevices` changes them.
+        """Lists the machine's block devices, including their partitions. Use `BlockDevices` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2316,10 +2362,10 @@ class MachineHandle(Handle):
 
     @checked
     def raids(self, *, timeout: float | timedelta | None = None) -> List[maas.Raid]:
-        """Its RAIDs; `Raids` changes them.
+        """Lists the machine's RAIDs. Use `Raids` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2328,10 +2374,10 @@ class MachineHandle(Handle):
 
     @checked
     def volume_groups(self, *, timeout: float | timedelta | None = None) -> List[maas.VolumeGroup]:
-        """Its volume groups; `VolumeGroups` changes them.
+        """Lists the machine's LVM volume groups. Use `VolumeGroups` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2349,15 +2395,15 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[maas.ScriptSet]:
-        """What its scripts found, the newest first: commissioning, tests and installation.
+        """Lists the machine's commissioning, testing and installation results, newest first.
 
         Args:
-            kind: What the scripts were run for.
-            hardware_type: What hardware they are for.
-            include_output: Whether to add what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only results from this phase, such as commissioning or testing.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2373,37 +2419,37 @@ class MachineHandle(Handle):
 
     @checked
     def events(self, limit: int | None = None, *, timeout: float | timedelta | None = None) -> List[maas.Event]:
-        """What happened to it, the newest first: 100 events, or as many as `limit` says (at most 1000).
+        """Lists the machine's events, newest first. `limit` defaults to 100 and can be at most 1000.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Events.query`, which also finds older ones.
+            The same errors as `Events.query`. Use that call to get older events.
         """
         return self._client.invoke("MachineHandle.events", {"system_id": self.system_id, "limit": limit}, timeout)
 
     @checked
     def add_tag(self, tag: str | maas.Tag, *, timeout: float | timedelta | None = None) -> None:
-        """Gives the machine a tag that exists; `Tags.create` makes one.
+        """Adds an existing tag to the machine. Use `Tags.create` to create the tag first.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Tags.update_nodes`.
+            The same errors as `Tags.update_nodes`.
         """
         self._client.invoke("MachineHandle.add_tag", {"system_id": self.system_id, "tag": tag}, timeout)
 
     @checked
     def remove_tag(self, tag: str | maas.Tag, *, timeout: float | timedelta | None = None) -> None:
-        """Takes a tag from the machine. One that it does not have is no error.
+        """Removes a tag from the machine. Has no effect if the machine does not have the tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Tags.update_nodes`.
+            The same errors as `Tags.update_nodes`.
         """
         self._client.invoke("MachineHandle.remove_tag", {"system_id": self.system_id, "tag": tag}, timeout)
 
@@ -2416,17 +2462,18 @@ class MachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Switches a Deployed machine off, waits until it is off, and switches it on again.
+        """Power-cycles a Deployed machine. Powers it off, waits until it is off, and powers it on again.
 
         Args:
-            stop_mode: `hard` (the default) or `soft`, which asks the operating system.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` in any other state, before anything is done: MAAS would deploy the machine, or leave it
-                off. Those of `MachineHandle.power_off`, `MachineHandle.wait_power` and `MachineHandle.power_on`.
+            `StateConflictError`, before any change, if the machine is not Deployed, because MAAS would deploy it or
+                leave it off. Also the errors of `MachineHandle.power_off`, `MachineHandle.wait_power` and
+                `MachineHandle.power_on`.
         """
         return self._client.invoke("MachineHandle.power_cycle", {
             "system_id": self.system_id,
@@ -2447,14 +2494,16 @@ class MachineHandle(Handle):
         """Waits until the machine is Deployed.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason if the deployment failed, was aborted, or the machine is being
-                released; `TimeoutError` with the last status; `CancelledError`; those of `MachineHandle.get`.
+            `FailedStateError`, with the reason from MAAS, if the deployment failed or was aborted, or the machine is
+                being released. `TimeoutError`, with the last status, if the wait times out. `CancelledError` if the
+                wait is cancelled. Also the errors of `MachineHandle.get`.
         """
         return self._client.invoke("MachineHandle.wait_deployed", {
             "system_id": self.system_id,
@@ -2472,16 +2521,17 @@ class MachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """Waits until the machine is Ready, e.g. after commissioning.
+        """Waits until the machine is Ready, for example after commissioning.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`.
+            The same errors as `MachineHandle.wait_deployed`.
         """
         return self._client.invoke("MachineHandle.wait_ready", {
             "system_id": self.system_id,
@@ -2499,17 +2549,19 @@ class MachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """Waits until the machine's tests are over, and commissioning before them. It then has the status that it had,
-        or is Ready. The default of the timeout is 2 days: each script has a limit of its own in MAAS.
+        """Waits until commissioning and hardware tests have finished. The machine is then Ready or back in its previous
+        status. The default timeout is 2 days, because MAAS enforces a time limit on each script.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`; the reason names the tests that failed, with their last lines.
+            The same errors as `MachineHandle.wait_deployed`. The message names the failed tests and includes their last
+                lines of output.
         """
         return self._client.invoke("MachineHandle.wait_tested", {
             "system_id": self.system_id,
@@ -2527,17 +2579,18 @@ class MachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine | None:
-        """Waits until the machine has been given back. `None` if it is gone, as a virtual machine is that MAAS composed
-        for the allocation. While its disks are erased the default of the timeout is 2 days.
+        """Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
+        that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`.
+            The same errors as `MachineHandle.wait_deployed`.
         """
         return self._client.invoke("MachineHandle.wait_released", {
             "system_id": self.system_id,
@@ -2556,16 +2609,18 @@ class MachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """Waits until the machine has this status.
+        """Waits until the machine has the given status.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`; any other failed status, Broken and Missing end the wait.
+            The same errors as `MachineHandle.wait_deployed`. The wait also fails on any other failure status, and on
+                Broken or Missing.
         """
         return self._client.invoke("MachineHandle.wait_status", {
             "system_id": self.system_id,
@@ -2585,17 +2640,18 @@ class MachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> PowerState:
-        """Waits until the machine is on, or off. The power controller is asked each time.
+        """Waits until the machine reaches the given power state. Each poll queries the BMC.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `TimeoutError` with the last state, `CancelledError`; `FailedStateError` for a machine whose power is
-                manual; those of `MachineHandle.query_power_state`.
+            `TimeoutError`, with the last power state, if the wait times out. `CancelledError` if the wait is cancelled.
+                `FailedStateError` if the power type is `manual`. Also the errors of `MachineHandle.query_power_state`.
         """
         return self._client.invoke("MachineHandle.wait_power", {
             "system_id": self.system_id,
@@ -2607,7 +2663,11 @@ class MachineHandle(Handle):
 
 
 class AsyncMachineHandle(Handle):
-    """One machine, by its system id. Nothing is sent until one of its calls is made."""
+    """Operates on one machine, identified by system ID or hostname.
+
+    Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
+    Creating the handle does not send a request.
+    """
 
     __slots__ = ()
 
@@ -2615,18 +2675,18 @@ class AsyncMachineHandle(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """The machine as it is now.
+        """Gets the current state of the machine.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none, `ForbiddenError` if it is another user's.
+            `NotFoundError` if the machine does not exist. `ForbiddenError` if it belongs to another user.
         """
         return await self._client.invoke("MachineHandle.get", {"system_id": self.system_id}, timeout)
 
@@ -2651,28 +2711,29 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Changes the machine. Needs an administrator.
+        """Updates the machine's settings. Requires an administrator.
 
         Args:
-            hostname: The name without domain.
-            domain: The DNS domain, by name or number.
-            description: Free text. `None` clears it.
-            zone: The availability zone, by name.
-            pool: The resource pool, by name.
-            architecture: The architecture, e.g. `amd64/generic`.
-            min_hwe_kernel: The oldest kernel that it may run. `None` clears it.
-            swap_size: Swap space, in bytes; 0 for none. MAAS does not go back from it to the default. `None` clears it.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            disable_ipv4: Whether IPv4 is off when deployed.
-            cpu_count: Processor cores, where commissioning cannot tell them.
-            memory_mib: Memory, in MiB, where commissioning cannot tell it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            domain: The name or ID of the DNS domain.
+            description: A description of the machine. `None` clears it.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool.
+            architecture: The architecture, such as `amd64/generic`.
+            min_hwe_kernel: The minimum kernel version that the machine may run. `None` clears it.
+            swap_size: The swap size, in bytes, or 0 for no swap. Once set, MAAS cannot reset it to the default. `None`
+                clears it.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            disable_ipv4: Whether IPv4 is disabled on the deployed machine.
+            cpu_count: The number of CPU cores, for machines where commissioning cannot detect it.
+            memory_mib: The amount of memory, in MiB, for machines where commissioning cannot detect it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names the refused fields.
+            `BadRequestError` if a field is invalid. The error names the field.
         """
         return await self._client.invoke("MachineHandle.update", {
             "system_id": self.system_id,
@@ -2695,13 +2756,13 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> bool:
-        """Removes the machine from MAAS. Answers whether there was one. Needs an administrator.
+        """Deletes the machine from MAAS. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is locked.
+            `ForbiddenError` if the machine is locked.
         """
         return await self._client.invoke("MachineHandle.delete", {"system_id": self.system_id}, timeout)
 
@@ -2720,26 +2781,27 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Begins to find out what the machine has, and tests it; `MachineHandle.wait_ready` waits for the end, and so
-        does `wait`.
+        """Starts commissioning and hardware tests; use `MachineHandle.wait_ready` or `wait` to wait for the result.
 
         Args:
-            wait: Whether the call answers once commissioning and its tests are over. For a time limit of your own, call
+            wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            skip_bmc_config: Whether to leave the power controller alone.
-            skip_networking: Whether to leave the network's configuration alone.
-            skip_storage: Whether to leave the disks' configuration alone.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests after it; `none` for none. Default: those with the tag
-                `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            skip_bmc_config: Whether to skip BMC configuration.
+            skip_networking: Whether to keep the existing network configuration.
+            skip_storage: Whether to keep the existing storage configuration.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
+                testing. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if its state forbids it or a script is unknown, `UnavailableError` if the power controller
-                cannot be reached. With `wait` also those of `MachineHandle.wait_tested`.
+            `BadRequestError` if the machine's status does not allow commissioning or a script is unknown.
+                `UnavailableError` if the BMC is unreachable. With `wait`, also the errors of
+                `MachineHandle.wait_tested`.
         """
         return await self._client.invoke("MachineHandle.commission", {
             "system_id": self.system_id,
@@ -2765,20 +2827,21 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Begins to test the machine's hardware; `MachineHandle.wait_tested` waits for the end, and so does `wait`.
+        """Starts hardware tests on the machine. To wait for the result, set `wait` or call `MachineHandle.wait_tested`.
 
         Args:
-            wait: Whether the call answers once the tests are over. For a time limit of your own, call
+            wait: Whether to wait until the tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            testing_scripts: Names and tags of the tests. Default: those with the tag `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            testing_scripts: The names or tags of the tests to run. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if its state forbids it, or a test is unknown or does not fit. With `wait` also those of
-                `MachineHandle.wait_tested`.
+            `BadRequestError` if the machine's status does not allow testing, or a test is unknown or does not apply.
+                With `wait`, also the errors of `MachineHandle.wait_tested`.
         """
         return await self._client.invoke("MachineHandle.test", {
             "system_id": self.system_id,
@@ -2796,13 +2859,13 @@ class AsyncMachineHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Lets the machine pass although tests failed. Needs an administrator.
+        """Overrides failed hardware tests so that the machine can be used. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if none did.
+            `StateConflictError` if no test has failed.
         """
         return await self._client.invoke("MachineHandle.override_failed_testing", {
             "system_id": self.system_id,
@@ -2811,25 +2874,26 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def rescue_mode(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Starts the machine from the network, for repairs over SSH. Needs an administrator.
+        """Boots the machine into rescue mode, an ephemeral environment that you can reach over SSH. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if its state forbids it.
+            `StateConflictError` if the machine's status does not allow rescue mode.
         """
         return await self._client.invoke("MachineHandle.rescue_mode", {"system_id": self.system_id}, timeout)
 
     @checked
     async def exit_rescue_mode(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Ends the rescue mode; the machine comes back to the state that it had. Needs an administrator.
+        """Exits rescue mode and returns the machine to its previous status. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while something else is going on.
+            `StateConflictError` if another operation is in progress.
         """
         return await self._client.invoke("MachineHandle.exit_rescue_mode", {"system_id": self.system_id}, timeout)
 
@@ -2851,25 +2915,25 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Divides the machine's disks anew. What was configured is gone. Needs an administrator.
+        """Applies a storage layout, replacing the machine's existing storage configuration. Requires an administrator.
 
         Args:
-            boot_size: The size of `/boot`; 0 for none of its own.
-            root_size: The size of the root partition. Default: all that is left.
-            root_device: The disk, by number. Default: the one that it boots from.
-            vg_name: The volume group's name, with `lvm`. Default `vgroot`.
-            lv_name: The logical volume's name, with `lvm`. Default `lvroot`.
-            lv_size: The logical volume's size, with `lvm`. Default: all that is left.
-            cache_device: The fast disk, by number, with `bcache`. MAAS up to 3.8 takes the smallest with the tag `ssd`,
-                whatever this says.
-            cache_mode: What the cache does with what is written, with `bcache`.
-            cache_size: The size of the cache, with `bcache`. Default: the whole disk.
-            cache_no_part: Whether the cache is the whole disk rather than a partition, with `bcache`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            boot_size: The size of the `/boot` partition, in bytes, or 0 for no separate partition.
+            root_size: The size of the root partition, in bytes. Default: the remaining space.
+            root_device: The ID of the disk for the root partition. Default: the boot disk.
+            vg_name: The volume group name for the `lvm` layout. Default: `vgroot`.
+            lv_name: The logical volume name for the `lvm` layout. Default: `lvroot`.
+            lv_size: The logical volume size for the `lvm` layout, in bytes. Default: the remaining space.
+            cache_device: The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the
+                smallest disk tagged `ssd`.
+            cache_mode: The write policy for the `bcache` layout.
+            cache_size: The cache size for the `bcache` layout, in bytes. Default: the whole disk.
+            cache_no_part: Whether the `bcache` layout uses the whole cache disk instead of a partition.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the machine is neither Ready nor Allocated, `BadRequestError` if the layout does not
+            `StateConflictError` if the machine is neither Ready nor Allocated. `BadRequestError` if the layout does not
                 fit its disks.
         """
         return await self._client.invoke("MachineHandle.set_storage_layout", {
@@ -2897,13 +2961,14 @@ class AsyncMachineHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Mounts a filesystem that needs no device, e.g. `tmpfs`. Needs the owner or an administrator.
+        """Mounts a special filesystem that has no backing device, such as `tmpfs`. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if something else is mounted there.
+            `BadRequestError` if the mount point is already in use.
         """
         return await self._client.invoke("MachineHandle.mount_special", {
             "system_id": self.system_id,
@@ -2914,13 +2979,13 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def unmount_special(self, mount_point: str, *, timeout: float | timedelta | None = None) -> Machine:
-        """Unmounts a filesystem that needs no device. Needs the owner or an administrator.
+        """Unmounts a special filesystem, such as `tmpfs`. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if nothing like it is mounted there.
+            `BadRequestError` if no special filesystem is mounted at this path.
         """
         return await self._client.invoke("MachineHandle.unmount_special", {
             "system_id": self.system_id,
@@ -2929,10 +2994,10 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def clear_default_gateways(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Lets MAAS choose the default gateways. Needs an administrator.
+        """Clears the machine's default gateways so that MAAS chooses them automatically. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2941,10 +3006,11 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def restore_default_configuration(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Gives the machine the network and storage that commissioning would give it. Needs an administrator.
+        """Resets the machine's network and storage configuration to the commissioning defaults. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2955,10 +3021,10 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def restore_networking_configuration(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Gives the machine the network that commissioning would give it. Needs an administrator.
+        """Resets the machine's network configuration to the commissioning defaults. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2969,10 +3035,10 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def restore_storage_configuration(self, *, timeout: float | timedelta | None = None) -> Machine:
-        """Gives the machine the storage that commissioning would give it. Needs an administrator.
+        """Resets the machine's storage configuration to the commissioning defaults. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2983,10 +3049,11 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def details(self, *, timeout: float | timedelta | None = None) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the machine. The result is a BSON document with the fields `lshw` and
+        `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -2995,25 +3062,25 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def curtin_config(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """How the machine is being installed, in YAML. It holds credentials.
+        """Gets the curtin installer configuration, as YAML. The result contains credentials.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is not being deployed.
+            `BadRequestError` if the machine is not being deployed.
         """
         return await self._client.invoke("MachineHandle.curtin_config", {"system_id": self.system_id}, timeout)
 
     @checked
     async def token(self, *, timeout: float | timedelta | None = None) -> Secret[str] | None:
-        """The key with which the machine itself speaks to MAAS; `None` before it is deployed.
+        """Gets the token that the machine uses to authenticate to MAAS. Returns `None` before deployment.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the machine belongs to another user.
         """
         return await self._client.invoke("MachineHandle.token", {"system_id": self.system_id}, timeout)
 
@@ -3044,46 +3111,53 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Begins to deploy the machine. A Ready one is allocated to the caller first.
+        """Starts deploying an operating system on the machine. A Ready machine is allocated to you first.
 
-        The answer is the machine as Deploying; `MachineHandle.wait_deployed` waits for the end, and so does `wait`.
-        Unless it runs from memory, the beginning of every disk that MAAS knows is cleared, also of disks without
-        partitions: `Machines.check_deployment` names them, and `keep_disks` keeps what is on some.
+        Returns while the machine is still Deploying. To wait for the result, set `wait` or call
+        `MachineHandle.wait_deployed`.
+
+        Unless the deployment is ephemeral, it wipes the start of every disk that MAAS knows, including unpartitioned
+        disks. `Machines.check_deployment` lists those disks, and `keep_disks` preserves the ones you name.
 
         Args:
-            distro_series: The release: `jammy`, `ubuntu/jammy`, or `custom/name` for an uploaded image.
-            hwe_kernel: The kernel, e.g. `ga-22.04`.
-            user_data: What cloud-init gets: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
-            agent_name: A name of the caller's choice by which the machine is found again, if it is not allocated yet.
+            distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
+                uploaded image.
+            hwe_kernel: The kernel to deploy, such as `ga-22.04`.
+            user_data: The cloud-init user data, as plain text or bytes.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
+            agent_name: A label of your choice for finding the machine later. Used only if the machine is not yet
+                allocated.
             comment: A comment for the event log.
-            bridge_all: Whether to make a bridge on each interface.
-            bridge_type: `standard` or `ovs`.
-            bridge_stp: Whether the bridges run the spanning tree protocol.
+            bridge_all: Whether to create a bridge on each configured interface.
+            bridge_type: The bridge type: `standard` or `ovs`.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridges.
             bridge_fd: The bridges' forward delay, in seconds.
-            ephemeral: Whether to run from memory and leave the disks alone.
-            keep_disks: Disks, by name, whose content stays. Their entries are deleted from MAAS, which then leaves them
-                alone; commissioning or hardware sync brings the entries back. The machine must be Ready. Needs an
-                administrator.
-            wait: Whether `MachineHandle.deploy` answers once the machine is Deployed. For a time limit of your own,
-                call `MachineHandle.wait_deployed` instead.
-            install_rackd: Whether to make it a rack controller. MAAS refuses that by now. Only versions up to 3.8 know
-                it.
-            install_kvm: Whether to make it a KVM host. Needs an administrator. Only versions up to 3.8 know it.
-            register_vmhost: Whether to make it an LXD host. Needs an administrator. Only versions 3.0 to 3.8 know it.
-            enable_hw_sync: Whether hardware changes are reported while it is deployed. Needs version 3.2 or newer.
-            enable_kernel_crash_dump: Whether a kernel crash is dumped. Needs version 3.6 or newer.
+            ephemeral: Whether to deploy the OS in memory without touching the disks.
+            keep_disks: The names of disks whose data to preserve. They are removed from the machine's record in MAAS so
+                that deployment does not wipe them. Commissioning or hardware sync adds them again. The machine must be
+                Ready. Requires admin permissions.
+            wait: Whether `MachineHandle.deploy` waits until the machine is Deployed. To set your own timeout, call
+                `MachineHandle.wait_deployed` instead.
+            install_rackd: Whether to install a rack controller on the machine. Current MAAS versions reject this
+                option. Supported up to version 3.8.
+            install_kvm: Whether to set up the machine as a KVM host. Requires admin permissions. Supported up to
+                version 3.8.
+            register_vmhost: Whether to set up the machine as an LXD VM host. Requires admin permissions. Supported in
+                versions 3.0 to 3.8.
+            enable_hw_sync: Whether the deployed machine periodically reports hardware changes to MAAS. Requires version
+                3.2 or later.
+            enable_kernel_crash_dump: Whether kernel crash dumps are enabled. Requires version 3.6 or later.
             vcenter_registration: Whether an ESXi host is registered with vCenter.
             license_key: The licence key of a Windows image.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` in any other state, `BadRequestError` for an unknown release, `UnavailableError` if the
-                power controller cannot be reached or the addresses are used up: the machine then stays as it was or
-                Allocated. With `keep_disks` also `InvalidInputError` for a disk that cannot be kept and
-                `ForbiddenError` to anybody but an administrator, both before anything is done. With `wait` also those
-                of `MachineHandle.wait_deployed`.
+            `StateConflictError` if the machine is neither Ready nor Allocated. `BadRequestError` if the OS release is
+                unknown. `UnavailableError` if the BMC is unreachable or no IP addresses are free; the machine keeps its
+                status or becomes Allocated. With `keep_disks`, `InvalidInputError` if a disk cannot be kept and
+                `ForbiddenError` if you are not an admin, both before anything changes. With `wait`, also the errors of
+                `MachineHandle.wait_deployed`.
         """
         return await self._client.invoke("MachineHandle.deploy", {
             "system_id": self.system_id,
@@ -3124,28 +3198,29 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Gives the machine back. One that is Ready or Releasing already is no error. Needs the owner or an
-        administrator.
+        """Releases the machine, which returns it to the Ready state. Has no effect on a Ready or Releasing machine. You
+        must be the owner or an admin.
 
-        The answer is the machine as Releasing; `MachineHandle.wait_released` waits for the end, and so does `wait`.
+        Returns while the machine is still Releasing. To wait for the result, set `wait` or call
+        `MachineHandle.wait_released`.
 
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' own secure erasure where they have one; with `erase`. A region that
-                erases the disks of every released machine does it in its own way (`disk_erase_with_secure_erase`,
-                `disk_erase_with_quick_erase`).
-            quick_erase: Whether to erase only the beginning and the end; with `erase`.
-            force: Whether to release a VM host with its machines.
-            scripts: Scripts to run before the release. Needs version 3.5 or newer.
-            wait: Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it
-                is, call `MachineHandle.wait_released` instead.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+                erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
+                settings apply instead.
+            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            force: Whether to release the machine even if it is a VM host, together with its VMs.
+            scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
+            wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
+                `MachineHandle.wait_released` instead.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's or locked, `StateConflictError` in a state that forbids it. With
-                `wait` also those of `MachineHandle.wait_released`.
+            `ForbiddenError` if the machine is locked or belongs to another user. `StateConflictError` if its status
+                does not allow a release. With `wait`, also the errors of `MachineHandle.wait_released`.
         """
         return await self._client.invoke("MachineHandle.release", {
             "system_id": self.system_id,
@@ -3161,14 +3236,14 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def abort(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Stops what is going on: commissioning, deploying, testing, erasing. The answer still shows the old state; a
-        deployment that is stopped leaves the machine Allocated. Needs the owner or an administrator.
+        """Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the
+        old status. An aborted deployment leaves the machine Allocated. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if nothing is going on.
+            `StateConflictError` if no operation is in progress.
         """
         return await self._client.invoke("MachineHandle.abort", {
             "system_id": self.system_id,
@@ -3185,17 +3260,17 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Switches the machine on. An Allocated one is deployed by it. Needs the owner or an administrator.
+        """Powers on the machine. Powering on an Allocated machine deploys it. Requires the owner or an administrator.
 
         Args:
-            user_data: What cloud-init gets if this deploys the machine: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
+            user_data: The cloud-init user data, as plain text or bytes. Used if powering on deploys the machine.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if it is not allocated.
+            `StateConflictError` if the machine is not allocated.
         """
         return await self._client.invoke("MachineHandle.power_on", {
             "system_id": self.system_id,
@@ -3214,17 +3289,17 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine | None:
-        """Switches the machine off. Nothing is answered if nothing was switched: MAAS cannot do it for this machine, as
-        its power type is `manual`. Needs the owner or an administrator.
+        """Powers off the machine. Returns `None` if MAAS cannot control its power because the power type is `manual`.
+        Requires the owner or an administrator.
 
         Args:
-            stop_mode: `hard` (the default) or `soft`, which asks the operating system.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is locked, `UnavailableError` if the power controller cannot be reached.
+            `ForbiddenError` if the machine is locked. `UnavailableError` if the BMC is unreachable.
         """
         return await self._client.invoke("MachineHandle.power_off", {
             "system_id": self.system_id,
@@ -3235,22 +3310,22 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def query_power_state(self, *, timeout: float | timedelta | None = None) -> PowerState:
-        """Asks the power controller whether the machine is on.
+        """Queries the BMC for the machine's power state.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if the power controller cannot be reached.
+            `UnavailableError` if the BMC is unreachable.
         """
         return await self._client.invoke("MachineHandle.query_power_state", {"system_id": self.system_id}, timeout)
 
     @checked
     async def power_parameters(self, *, timeout: float | timedelta | None = None) -> Secret[dict[str, Any]]:
-        """How the machine is switched, passwords included. Needs an administrator.
+        """Gets the machine's power parameters, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -3259,14 +3334,14 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def lock(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Protects a Deployed or Deploying machine from being released, deleted or switched. Needs the owner or an
-        administrator.
+        """Locks a Deployed or Deploying machine to prevent release, deletion and power changes. Requires the owner or
+        an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` in any other state.
+            `StateConflictError` if the machine has any other status.
         """
         return await self._client.invoke("MachineHandle.lock", {
             "system_id": self.system_id,
@@ -3275,14 +3350,14 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def unlock(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Ends the protection that `lock` gave: the machine can be released, deleted and switched again. Needs the
-        owner or an administrator.
+        """Unlocks the machine to allow release, deletion and power changes again. Requires the owner or an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the machine belongs to another user.
         """
         return await self._client.invoke("MachineHandle.unlock", {
             "system_id": self.system_id,
@@ -3291,13 +3366,13 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def mark_broken(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Marks the machine as broken and releases it. Only its owner may.
+        """Marks the machine as Broken and releases it. Only the machine's owner can do this.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` to anybody else, administrators included.
+            `ForbiddenError` if you are not the owner, even if you are an admin.
         """
         return await self._client.invoke("MachineHandle.mark_broken", {
             "system_id": self.system_id,
@@ -3306,13 +3381,13 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def mark_fixed(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
-        """Marks a broken machine as Ready. Needs an administrator.
+        """Marks a Broken machine as fixed, which makes it Ready. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if it is neither broken nor Ready.
+            `StateConflictError` if the machine is neither Broken nor Ready.
         """
         return await self._client.invoke("MachineHandle.mark_fixed", {
             "system_id": self.system_id,
@@ -3321,11 +3396,11 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def set_owner_data(self, data: Mapping[str, str], *, timeout: float | timedelta | None = None) -> Machine:
-        """Sets notes under the older name of `MachineHandle.set_workload_annotations`. Needs the owner or an
-        administrator.
+        """Sets workload annotations through the older API name. See `MachineHandle.set_workload_annotations`. Requires
+        the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `StateConflictError` if the machine has no owner.
@@ -3342,15 +3417,16 @@ class AsyncMachineHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Sets notes on a machine that has an owner. Other notes stay; an empty value removes one. They last until the
-        machine is Ready again. Needs the owner or an administrator. Needs version 3.0 or newer.
+        """Sets workload annotations on a machine that has an owner. Other annotations are kept, and an empty value
+        removes a key. MAAS clears all annotations when the machine returns to Ready. Requires the owner or an
+        administrator. Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the machine has no owner; `ServerError` for a key with characters other than
-                letters, digits, `.`, `-`, `_`.
+            `StateConflictError` if the machine has no owner. `ServerError` if a key contains characters other than
+                letters, digits, `.`, `-` and `_`.
         """
         return await self._client.invoke("MachineHandle.set_workload_annotations", {
             "system_id": self.system_id,
@@ -3358,15 +3434,17 @@ class AsyncMachineHandle(Handle):
         }, timeout)
 
     async def call(self, operation: str, /, *, timeout: float | timedelta | None = None, **fields: Any) -> Any:
-        """Any operation of the machine, for those that have no call of their own: `set_storage_layout` with
-        `storage_layout` `lvm`. The answer is what the server sends, as JSON or as text.
+        """Calls any MAAS operation on the machine by name. Use it for operations that have no dedicated method.
+
+        For example, pass the operation `set_storage_layout` with the field `storage_layout` set to `lvm`. Returns
+        the response as JSON or text.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
-            fields: What the operation takes, by name.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+            fields: The operation's parameters, as keyword arguments.
 
         Raises:
-            `BadRequestError` if the server has no such operation.
+            `BadRequestError` if MAAS does not have this operation.
         """
         return await self._client.invoke("MachineHandle.call", {
             "system_id": self.system_id,
@@ -3403,45 +3481,48 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[maas.Difference]:
-        """What is not as the description says, with the steps that `MachineHandle.apply` takes. Nothing is changed.
+        """Compares the machine with a description, without changing anything. Returns the differences, with the steps
+        that `MachineHandle.apply` would run.
 
-        A deployment clears the beginning of every disk that MAAS knows, described or not: differences of devices
-        name them in `wiped_disks`. Disks that the description finds by their name alone stand in `found_by_name`,
-        with what to write instead.
+        Deployment wipes the start of every disk that MAAS knows, including disks that the description omits. Storage
+        differences list those disks in `wiped_disks`. They also list, in `found_by_name`, the disks that are matched
+        only by name, with a stable identifier to use instead.
 
         Args:
-            hostname: The name without domain.
-            domain: The DNS domain, by name.
-            description: Free text.
-            zone: The availability zone, by name.
-            pool: The resource pool, by name.
-            tags: Tags that it has, beside others; those that do not exist are created.
-            remove_tags: Tags that it does not have.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            min_hwe_kernel: The oldest kernel that it may run.
-            kernel_opts: Kernel options, which MAAS keeps in a tag of their own.
-            tag_kernel_opts: The kernel options of its other tags, by tag, for a region that does not have these yet.
-            disks: Disks.
-            raids: Software RAIDs.
-            volume_groups: LVM volume groups.
-            bcaches: Slow devices behind fast ones.
-            interfaces: Cards.
-            bonds: Bonds.
-            vlans: Tagged VLANs.
-            bridges: Bridges.
-            remove: What goes unless it is described: names of RAIDs, volume groups, volumes, bcaches, bonds, VLANs and
-                bridges. The name of a disk stands for everything on it. What is gone already is no error.
-            only: Whether the description is complete where it says something: with `tags` all other tags go, with
-                devices everything else on all disks, with interfaces all other bonds, VLANs and bridges, and all
-                addresses that are not named.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool.
+            tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
+            remove_tags: Tags to remove from the machine.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            min_hwe_kernel: The minimum kernel version that the machine may run.
+            kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
+            tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
+                exist in the region yet.
+            disks: The physical disks and their layout.
+            raids: The software RAIDs to configure.
+            volume_groups: The LVM volume groups to configure.
+            bcaches: The bcache devices to configure.
+            interfaces: The physical network interfaces.
+            bonds: The network bonds to configure.
+            vlans: The tagged VLAN interfaces to configure.
+            bridges: The network bridges to configure.
+            remove: The names of RAIDs, volume groups, logical volumes, bcaches, bonds, VLANs and bridges to remove,
+                unless the description also defines them. A disk name removes everything on that disk. Names that no
+                longer exist are ignored.
+            only: Whether to remove everything that is not listed, in the sections that the description uses. With
+                `tags`, all other tags are removed. With storage, everything else on all disks is removed. With
+                interfaces, all other bonds, VLANs, bridges and IP addresses are removed.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` if the description does not fit the machine, if MAAS would refuse it, or if something
-                would be lost that it does not mention; `StateConflictError` if disks or interfaces differ that cannot
-                be changed in the machine's status.
+            `InvalidInputError` if the description does not match the hardware, MAAS would reject it, or it would
+                destroy something that it does not mention. `StateConflictError` if disks or interfaces differ but
+                cannot be changed in the machine's current status.
         """
         return await self._client.invoke("MachineHandle.plan", {
             "system_id": self.system_id,
@@ -3499,47 +3580,51 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> list[str]:
-        """Makes the machine what the description says, and answers what was done: nothing, if it was so already. It
-        takes the steps that `MachineHandle.plan` shows. Disks can be changed while it is Ready, filesystems and
-        interfaces also while it is Allocated. Needs an administrator.
+        """Configures the machine to match a description. Requires admin permissions.
 
-        The machine is read again before each step. Where another program has changed it meanwhile, the rest is
-        planned anew.
+        Runs the steps that `MachineHandle.plan` shows and returns them. The list is empty if the machine is up to
+        date. Disks can be changed only while the machine is Ready. Filesystems and interfaces can also be changed
+        while it is Allocated.
+
+        The machine is read again before each step. If another process has changed it, the remaining steps are
+        replanned.
 
         Args:
-            hostname: The name without domain.
-            domain: The DNS domain, by name.
-            description: Free text.
-            zone: The availability zone, by name.
-            pool: The resource pool, by name.
-            tags: Tags that it has, beside others; those that do not exist are created.
-            remove_tags: Tags that it does not have.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            min_hwe_kernel: The oldest kernel that it may run.
-            kernel_opts: Kernel options, which MAAS keeps in a tag of their own.
-            tag_kernel_opts: The kernel options of its other tags, by tag, for a region that does not have these yet.
-            disks: Disks.
-            raids: Software RAIDs.
-            volume_groups: LVM volume groups.
-            bcaches: Slow devices behind fast ones.
-            interfaces: Cards.
-            bonds: Bonds.
-            vlans: Tagged VLANs.
-            bridges: Bridges.
-            remove: What goes unless it is described: names of RAIDs, volume groups, volumes, bcaches, bonds, VLANs and
-                bridges. The name of a disk stands for everything on it. What is gone already is no error.
-            only: Whether the description is complete where it says something: with `tags` all other tags go, with
-                devices everything else on all disks, with interfaces all other bonds, VLANs and bridges, and all
-                addresses that are not named.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, without the domain.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool.
+            tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
+            remove_tags: Tags to remove from the machine.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            min_hwe_kernel: The minimum kernel version that the machine may run.
+            kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
+            tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
+                exist in the region yet.
+            disks: The physical disks and their layout.
+            raids: The software RAIDs to configure.
+            volume_groups: The LVM volume groups to configure.
+            bcaches: The bcache devices to configure.
+            interfaces: The physical network interfaces.
+            bonds: The network bonds to configure.
+            vlans: The tagged VLAN interfaces to configure.
+            bridges: The network bridges to configure.
+            remove: The names of RAIDs, volume groups, logical volumes, bcaches, bonds, VLANs and bridges to remove,
+                unless the description also defines them. A disk name removes everything on that disk. Names that no
+                longer exist are ignored.
+            only: Whether to remove everything that is not listed, in the sections that the description uses. With
+                `tags`, all other tags are removed. With storage, everything else on all disks is removed. With
+                interfaces, all other bonds, VLANs, bridges and IP addresses are removed.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.plan`, before anything is changed, and those of the single steps. If a step fails, what
-                was changed is put back, except where another program has changed the same disks, interfaces or settings
-                since; `done`, `put_back` and `different` in the error's details say what was done and what is different
-                now.
+            The errors of `MachineHandle.plan`, before anything is changed, or the error of a failed step. If a step
+                fails, earlier changes are rolled back, except on disks, interfaces or settings that another process has
+                since changed. In the error details, `done`, `put_back` and `different` show what was applied, what was
+                rolled back and what still differs.
         """
         return await self._client.invoke("MachineHandle.apply", {
             "system_id": self.system_id,
@@ -3570,50 +3655,52 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def describe(self, *, timeout: float | timedelta | None = None) -> dict[str, Any]:
-        """The machine as it is, as a description that `MachineHandle.apply` takes, with names, tags and networks rather
-        than numbers. It is complete, and says so with `only`. Power parameters are left out, as they are secret.
-        Without `hostname` it fits other machines of the kind.
+        """Exports the machine's configuration as a description that `MachineHandle.apply` accepts.
+
+        The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power
+        parameters are omitted because they are secret. Remove `hostname` to apply it to other machines with the same
+        hardware.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.get`.
+            The same errors as `MachineHandle.get`.
         """
         return await self._client.invoke("MachineHandle.describe", {"system_id": self.system_id}, timeout)
 
     @checked
     async def diagnose(self, *, timeout: float | timedelta | None = None) -> Diagnosis:
-        """Why the machine is in the state that it is in: the server's words, the scripts that failed with the end of
-        their output, the latest events.
+        """Explains why the machine is in its current status. Collects the message from MAAS, the failed scripts with
+        the end of their output, and the most recent events.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.get`.
+            The same errors as `MachineHandle.get`.
         """
         return await self._client.invoke("MachineHandle.diagnose", {"system_id": self.system_id}, timeout)
 
     @checked
     async def installation_log(self, *, timeout: float | timedelta | None = None) -> str:
-        """What the installer wrote while it last installed the machine; empty until it has sent something. Secrets that
-        it repeats are left out.
+        """Gets the log of the machine's most recent installation. The log is empty until the installer sends output.
+        Secrets are redacted.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if MAAS has none.
+            `NotFoundError` if MAAS has no installation log for the machine.
         """
         return await self._client.invoke("MachineHandle.installation_log", {"system_id": self.system_id}, timeout)
 
     @checked
     async def interfaces(self, *, timeout: float | timedelta | None = None) -> List[maas.Interface]:
-        """Its network interfaces; `Interfaces` changes them.
+        """Lists the machine's network interfaces. Use `Interfaces` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -3622,10 +3709,10 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def block_devices(self, *, timeout: float | timedelta | None = None) -> List[maas.BlockDevice]:
-        """Its disks, partitions included; `BlockDevices` changes them.
+        """Lists the machine's block devices, including their partitions. Use `BlockDevices` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -3634,10 +3721,10 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def raids(self, *, timeout: float | timedelta | None = None) -> List[maas.Raid]:
-        """Its RAIDs; `Raids` changes them.
+        """Lists the machine's RAIDs. Use `Raids` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -3646,10 +3733,10 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def volume_groups(self, *, timeout: float | timedelta | None = None) -> List[maas.VolumeGroup]:
-        """Its volume groups; `VolumeGroups` changes them.
+        """Lists the machine's LVM volume groups. Use `VolumeGroups` to change them.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -3667,15 +3754,15 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[maas.ScriptSet]:
-        """What its scripts found, the newest first: commissioning, tests and installation.
+        """Lists the machine's commissioning, testing and installation results, newest first.
 
         Args:
-            kind: What the scripts were run for.
-            hardware_type: What hardware they are for.
-            include_output: Whether to add what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only results from this phase, such as commissioning or testing.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -3691,37 +3778,37 @@ class AsyncMachineHandle(Handle):
 
     @checked
     async def events(self, limit: int | None = None, *, timeout: float | timedelta | None = None) -> List[maas.Event]:
-        """What happened to it, the newest first: 100 events, or as many as `limit` says (at most 1000).
+        """Lists the machine's events, newest first. `limit` defaults to 100 and can be at most 1000.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Events.query`, which also finds older ones.
+            The same errors as `Events.query`. Use that call to get older events.
         """
         return await self._client.invoke("MachineHandle.events", {"system_id": self.system_id, "limit": limit}, timeout)
 
     @checked
     async def add_tag(self, tag: str | maas.Tag, *, timeout: float | timedelta | None = None) -> None:
-        """Gives the machine a tag that exists; `Tags.create` makes one.
+        """Adds an existing tag to the machine. Use `Tags.create` to create the tag first.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Tags.update_nodes`.
+            The same errors as `Tags.update_nodes`.
         """
         await self._client.invoke("MachineHandle.add_tag", {"system_id": self.system_id, "tag": tag}, timeout)
 
     @checked
     async def remove_tag(self, tag: str | maas.Tag, *, timeout: float | timedelta | None = None) -> None:
-        """Takes a tag from the machine. One that it does not have is no error.
+        """Removes a tag from the machine. Has no effect if the machine does not have the tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `Tags.update_nodes`.
+            The same errors as `Tags.update_nodes`.
         """
         await self._client.invoke("MachineHandle.remove_tag", {"system_id": self.system_id, "tag": tag}, timeout)
 
@@ -3734,17 +3821,18 @@ class AsyncMachineHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Switches a Deployed machine off, waits until it is off, and switches it on again.
+        """Power-cycles a Deployed machine. Powers it off, waits until it is off, and powers it on again.
 
         Args:
-            stop_mode: `hard` (the default) or `soft`, which asks the operating system.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
             comment: A comment for the event log.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` in any other state, before anything is done: MAAS would deploy the machine, or leave it
-                off. Those of `MachineHandle.power_off`, `MachineHandle.wait_power` and `MachineHandle.power_on`.
+            `StateConflictError`, before any change, if the machine is not Deployed, because MAAS would deploy it or
+                leave it off. Also the errors of `MachineHandle.power_off`, `MachineHandle.wait_power` and
+                `MachineHandle.power_on`.
         """
         return await self._client.invoke("MachineHandle.power_cycle", {
             "system_id": self.system_id,
@@ -3765,15 +3853,17 @@ class AsyncMachineHandle(Handle):
         """Waits until the machine is Deployed.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason if the deployment failed, was aborted, or the machine is being
-                released; `TimeoutError` with the last status; `CancelledError`; those of `MachineHandle.get`.
+            `FailedStateError`, with the reason from MAAS, if the deployment failed or was aborted, or the machine is
+                being released. `TimeoutError`, with the last status, if the wait times out. `CancelledError` if the
+                wait is cancelled. Also the errors of `MachineHandle.get`.
         """
         return await self._client.invoke("MachineHandle.wait_deployed", {
             "system_id": self.system_id,
@@ -3791,17 +3881,18 @@ class AsyncMachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """Waits until the machine is Ready, e.g. after commissioning.
+        """Waits until the machine is Ready, for example after commissioning.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`.
+            The same errors as `MachineHandle.wait_deployed`.
         """
         return await self._client.invoke("MachineHandle.wait_ready", {
             "system_id": self.system_id,
@@ -3819,18 +3910,20 @@ class AsyncMachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """Waits until the machine's tests are over, and commissioning before them. It then has the status that it had,
-        or is Ready. The default of the timeout is 2 days: each script has a limit of its own in MAAS.
+        """Waits until commissioning and hardware tests have finished. The machine is then Ready or back in its previous
+        status. The default timeout is 2 days, because MAAS enforces a time limit on each script.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`; the reason names the tests that failed, with their last lines.
+            The same errors as `MachineHandle.wait_deployed`. The message names the failed tests and includes their last
+                lines of output.
         """
         return await self._client.invoke("MachineHandle.wait_tested", {
             "system_id": self.system_id,
@@ -3848,18 +3941,19 @@ class AsyncMachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine | None:
-        """Waits until the machine has been given back. `None` if it is gone, as a virtual machine is that MAAS composed
-        for the allocation. While its disks are erased the default of the timeout is 2 days.
+        """Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
+        that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`.
+            The same errors as `MachineHandle.wait_deployed`.
         """
         return await self._client.invoke("MachineHandle.wait_released", {
             "system_id": self.system_id,
@@ -3878,17 +3972,19 @@ class AsyncMachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """Waits until the machine has this status.
+        """Waits until the machine has the given status.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            As `MachineHandle.wait_deployed`; any other failed status, Broken and Missing end the wait.
+            The same errors as `MachineHandle.wait_deployed`. The wait also fails on any other failure status, and on
+                Broken or Missing.
         """
         return await self._client.invoke("MachineHandle.wait_status", {
             "system_id": self.system_id,
@@ -3908,18 +4004,19 @@ class AsyncMachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> PowerState:
-        """Waits until the machine is on, or off. The power controller is asked each time.
+        """Waits until the machine reaches the given power state. Each poll queries the BMC.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `TimeoutError` with the last state, `CancelledError`; `FailedStateError` for a machine whose power is
-                manual; those of `MachineHandle.query_power_state`.
+            `TimeoutError`, with the last power state, if the wait times out. `CancelledError` if the wait is cancelled.
+                `FailedStateError` if the power type is `manual`. Also the errors of `MachineHandle.query_power_state`.
         """
         return await self._client.invoke("MachineHandle.wait_power", {
             "system_id": self.system_id,
@@ -3931,7 +4028,10 @@ class AsyncMachineHandle(Handle):
 
 
 class Machines(Calls):
-    """Machines."""
+    """Lists, allocates, enlists and deploys machines.
+
+    These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
+    """
 
     __slots__ = ()
 
@@ -3982,54 +4082,59 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[maas.Planned]:
-        """What `Machines.apply_each` would do with these arguments. Nothing is changed.
+        """Previews the changes that `Machines.apply_each` would make. Does not change anything.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            Those of `Machines.list`; why the description would be refused for one machine stands in its own answer.
+            The same errors as `Machines.list`. An error for a single machine is reported in that machine's result.
         """
         return self._client.invoke("Machines.plan_each", {
             "description": description,
@@ -4122,57 +4227,63 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[maas.Applied]:
-        """Makes all machines that the filter lets through what the description says, each for itself. Without any
-        condition these are all machines of the region: that will do for names, places and tags, but not for disks,
-        interfaces or anything that goes.
+        """Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
+
+        An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not
+        for a description that changes disks or interfaces or removes anything.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` without a condition where one is needed; those of `Machines.list`; what goes wrong with
-                one machine stands in its own answer.
+            `InvalidInputError` if the description requires a filter and the filter is empty, or the errors of
+                `Machines.list`. An error for a single machine is reported in that machine's result.
         """
         return self._client.invoke("Machines.apply_each", {
             "description": description,
@@ -4264,57 +4375,63 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Machine]:
-        """The machines that the filter lets through, decoded while they arrive.
+        """Lists the machines that match the filter. The response is parsed as it streams in.
 
-        MAAS has no pages here; a machine costs the server some 25 ms and 30 kB, so filter on the server.
+        MAAS does not paginate this list, and each machine adds about 25 ms and 30 kB. Use the filter instead of
+        filtering the result.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if a zone, pool or tag does not exist. A machine that cannot be read is in
-                `List.unreadable`.
+            `BadRequestError` if a zone, resource pool or tag does not exist. A machine that cannot be parsed is
+                reported in `List.unreadable`.
         """
         return self._client.invoke("Machines.list", {
             "hostname": hostname,
@@ -4366,25 +4483,25 @@ class Machines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """The machine of this system id.
+        """Gets a machine by system ID.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.get`.
+            The same errors as `MachineHandle.get`.
         """
         return self._client.invoke("Machines.get", {"system_id": system_id}, timeout)
 
     @checked
     def find(self, hostname: str, *, timeout: float | timedelta | None = None) -> Machine:
-        """The machine of this name, exact in case, with or without its domain; one filtered call.
+        """Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that the user may see.
+            `NotFoundError` if you cannot see a machine with this name.
         """
         return self._client.invoke("Machines.find", {"hostname": hostname}, timeout)
 
@@ -4430,56 +4547,64 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Allocates a Ready machine to the caller: the cheapest that satisfies everything.
+        """Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become
+        its owner.
 
-        A machine that is reserved for a pool, by a tag that begins with `palette-maas_`, is left out, unless
-        `system_id`, `hostname` or `tags` name it. The call is not repeated when its answer gets lost: set
-        `agent_name` to find the machine then.
+        Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+        you select them with `system_id`, `hostname` or `tags`.
+
+        The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
+        case.
 
         Args:
-            hostname: The hostname, with or without domain.
-            system_id: One of these system ids. Without any, MAAS up to 3.7 may compose a virtual machine if nothing
-                else fits.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            min_cpu_speed_mhz: At least so fast a processor, in MHz.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            disk_constraints: Disks like these; the first is the boot disk.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz;nic1:fabric=lab`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            fabric_classes: Connected to a fabric of one of these classes.
-            not_fabric_classes: Connected to no fabric of these classes.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            agent_name: A name of the caller's choice by which the machine is found again (`agent_name`), also if the
-                answer to the allocation got lost.
+            hostname: The hostname of the machine to allocate, with or without the domain.
+            system_id: Only machines with one of these system IDs. If omitted, MAAS 3.7 and older may compose a VM when
+                no machine matches.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            min_cpu_speed_mhz: Minimum CPU speed, in MHz.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            disk_constraints: Only machines with disks that satisfy these constraints. The first constraint is for the
+                boot disk.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz;nic1:fabric=lab`. An alternative
+                to `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            fabric_classes: Only machines connected to a fabric of one of these classes.
+            not_fabric_classes: Excludes machines connected to a fabric of any of these classes.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            agent_name: A label of your choice to record on the allocation. Use it with `agent_name` to find the machine
+                later, even if the allocation response is lost.
             comment: A comment for the event log.
-            bridge_all: Whether to make a bridge on each interface.
-            bridge_type: `standard` or `ovs`.
-            bridge_stp: Whether the bridges run the spanning tree protocol.
+            bridge_all: Whether to create a bridge on each configured interface.
+            bridge_type: The bridge type: `standard` or `ovs`.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridges.
             bridge_fd: The bridges' forward delay, in seconds.
-            dry_run: Whether to only say which machine it would be.
-            verbose: Whether to name all devices that match, not only those of the machine.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            dry_run: Whether to return the matching machine without allocating it.
+            verbose: Whether to report the matching devices of all machines, not only those of the allocated machine.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NoMatchingMachineError` if there is none, `BadRequestError` if a constraint names something that does not
-                exist, `OutcomeUnknownError` if the answer got lost.
+            `NoMatchingMachineError` if no machine matches. `BadRequestError` if a constraint refers to something that
+                does not exist. `OutcomeUnknownError` if the response was lost.
         """
         return self._client.invoke("Machines.allocate", {
             "hostname": hostname,
@@ -4535,30 +4660,31 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[str]:
-        """Releases several machines at once and returns the system ids of those that were released; with `wait` once
-        they have been given back.
+        """Releases several machines in one request. Returns the system IDs of the released machines. With `wait`,
+        returns after the release has finished.
 
-        The nodes of a cluster are machines of the user whose key the cluster was given: a list by `owner` has them
-        too, and releasing them destroys the cluster. Choose by `agent_name`, which is given when a machine is
-        allocated or deployed, or release what the program itself got.
+        Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster
+        uses, and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or
+        deployment, or release only machines that your code allocated.
 
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' own secure erasure where they have one; with `erase`. A region that
-                erases the disks of every released machine does it in its own way (`disk_erase_with_secure_erase`,
-                `disk_erase_with_quick_erase`).
-            quick_erase: Whether to erase only the beginning and the end; with `erase`.
-            force: Whether to release a VM host with its machines.
-            scripts: Scripts to run before the release. Needs version 3.5 or newer.
-            wait: Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it
-                is, call `MachineHandle.wait_released` instead.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+                erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
+                settings apply instead.
+            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            force: Whether to release the machine even if it is a VM host, together with its VMs.
+            scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
+            wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
+                `MachineHandle.wait_released` instead.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if one is unknown, `StateConflictError` if one is in a state that forbids it; then none is
-                released. With `wait` also those of `MachineHandle.wait_released`.
+            `BadRequestError` if a machine is unknown, or `StateConflictError` if a machine's status does not allow a
+                release. In both cases, no machine is released. With `wait`, also the errors of
+                `MachineHandle.wait_released`.
         """
         return self._client.invoke("Machines.release_many", {
             "system_ids": system_ids,
@@ -4598,33 +4724,35 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Adds a machine. An administrator's is commissioned at once, unless `commission` says otherwise. With the
-        power type `ipmi` there need not be any MAC address: commissioning finds them.
+        """Adds a machine to MAAS. If you are an admin, MAAS commissions it immediately unless `commission` is false.
+        With the `ipmi` power type, MAC addresses are optional because commissioning discovers them.
 
         Args:
-            hostname: The name, with or without domain. Default: one that MAAS invents.
-            domain: The DNS domain, by name.
-            description: Free text.
-            subarchitecture: The kind of hardware, if the architecture does not say it. Default `generic`.
-            min_hwe_kernel: The oldest kernel that it may run.
-            power_type: How it is switched, e.g. `ipmi`, `redfish` or `manual`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            commission: Whether to commission it at once. Default true if an administrator adds it.
-            deployed: Whether it runs already and is only to be known. Needs version 3.1 or newer.
-            is_dpu: Whether it is a data processing unit. Needs version 3.7 or newer.
-            enable_ssh: Whether SSH stays open after commissioning.
-            skip_bmc_config: Whether commissioning leaves the power controller alone.
-            skip_networking: Whether commissioning leaves the network's configuration alone.
-            skip_storage: Whether commissioning leaves the disks' configuration alone.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests after it; `none` for none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, with or without the domain. Default: a name generated by MAAS.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            subarchitecture: The subarchitecture, if `architecture` does not include one. Default: `generic`.
+            min_hwe_kernel: The minimum kernel version that the machine may run.
+            power_type: The power driver, such as `ipmi`, `redfish` or `manual`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            commission: Whether to commission the machine immediately. Default: true for admins.
+            deployed: Whether to register a machine that is already running an OS as Deployed. Requires version 3.1 or
+                later.
+            is_dpu: Whether the machine is a data processing unit (DPU). Requires version 3.7 or later.
+            enable_ssh: Whether to allow SSH access after commissioning.
+            skip_bmc_config: Whether commissioning skips BMC configuration.
+            skip_networking: Whether commissioning keeps the existing network configuration.
+            skip_storage: Whether commissioning keeps the existing storage configuration.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
+                testing.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if another node has one of the MAC addresses or the name, `BadRequestError` if there is
-                no image for the architecture or the power parameters do not fit.
+            `AlreadyExistsError` if another node has the hostname or one of the MAC addresses. `BadRequestError` if
+                there is no image for the architecture or the power parameters are invalid.
         """
         return self._client.invoke("Machines.create", {
             "architecture": architecture,
@@ -4670,27 +4798,28 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds all machines that a chassis or a hypervisor tells of. They appear after the answer. Needs an
-        administrator.
+        """Enlists all machines in a chassis or hypervisor. The machines appear in MAAS after the call returns. Requires
+        an administrator.
 
         Args:
-            username: The user who logs in.
-            password: The password of that.
-            accept_all: Whether to commission the machines at once.
-            rack_controller: The rack controller that reaches it, by system id or name.
-            domain: The DNS domain of the machines, by name.
-            prefix_filter: Only machines whose names begin so.
-            power_control: How a SeaMicro chassis switches: `ipmi`, `restapi` or `restapi2`.
+            username: The username for the chassis.
+            password: The password for the chassis.
+            accept_all: Whether to commission the enlisted machines immediately.
+            rack_controller: The system ID or hostname of the rack controller that can reach the chassis.
+            domain: The name of the DNS domain for the enlisted machines.
+            prefix_filter: Enlists only machines whose names start with this prefix.
+            power_control: The power control method for a SeaMicro chassis: `ipmi`, `restapi` or `restapi2`.
             token_name: The name of a Proxmox token.
-            token_secret: The secret of that.
-            verify_ssl: Whether to check Proxmox's certificate.
-            port: The port, of VMware and Microsoft OCS.
-            protocol: `http` or `https`, of VMware.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            token_secret: The secret of the Proxmox API token.
+            verify_ssl: Whether to verify the TLS certificate of Proxmox.
+            port: The port to connect to. VMware and Microsoft OCS only.
+            protocol: The protocol to use: `http` or `https`. VMware only.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` lists the types, `UnavailableError` if no rack controller is connected.
+            `BadRequestError` if the chassis type is unknown; the error lists the valid types. `UnavailableError` if no
+                rack controller is connected.
         """
         self._client.invoke("Machines.add_chassis", {
             "chassis_type": chassis_type,
@@ -4717,22 +4846,22 @@ class Machines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[Machine]:
-        """Accepts New machines that enlisted themselves: they are commissioned. Needs an administrator.
+        """Accepts enlisted machines in the New state, which starts commissioning. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if one is unknown.
+            `BadRequestError` if a machine is unknown.
         """
         return self._client.invoke("Machines.accept", {"system_ids": system_ids}, timeout)
 
     @checked
     def accept_all(self, *, timeout: float | timedelta | None = None) -> List[Machine]:
-        """Accepts all New machines. Needs an administrator.
+        """Accepts all machines in the New state, which starts commissioning. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Machines.accept_all", {}, timeout)
 
@@ -4747,17 +4876,17 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Gives the configuration of one machine to others that are Ready or failed their tests. Needs an
-        administrator.
+        """Copies the storage or network configuration of one machine to others. The destinations must be Ready or
+        Failed testing. Requires an administrator.
 
         Args:
-            interfaces: The network's configuration.
-            storage: The disks' configuration.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            interfaces: Whether to copy the network configuration.
+            storage: Whether to copy the storage configuration.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names each machine that it does not fit.
+            `BadRequestError` if the configuration does not fit a destination. The error names each such machine.
         """
         self._client.invoke("Machines.clone_to", {
             "source": source,
@@ -4775,19 +4904,19 @@ class Machines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts machines into an availability zone. Needs an administrator.
+        """Moves machines to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Machines.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)
 
     @checked
     def list_allocated(self, *, timeout: float | timedelta | None = None) -> List[Machine]:
-        """The user's Allocated machines.
+        """Lists the machines that are in the Allocated state and owned by you.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Machines.list_allocated", {}, timeout)
 
@@ -4798,28 +4927,29 @@ class Machines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How several machines are switched, by system id; passwords included. Needs an administrator.
+        """Gets the power parameters of several machines, including passwords. The result is keyed by system ID.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Machines.power_parameters", {"system_ids": system_ids}, timeout)
 
     @checked
     def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a machine has this MAC address, in any spelling.
+        """Checks whether a machine with this MAC address is registered. Accepts any common MAC address format.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Machines.is_registered", {"mac_address": mac_address}, timeout)
 
     @checked
     def is_action_in_progress(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether the machine with this MAC address is being commissioned or deployed.
+        """Checks whether the machine with this MAC address is being commissioned or deployed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Machines.is_action_in_progress", {"mac_address": mac_address}, timeout)
 
@@ -4840,33 +4970,37 @@ class Machines(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Deployments:
-        """Deploys so many machines side by side and waits for all of them.
+        """Deploys `count` machines in parallel and waits for all of them.
 
-        Each machine is checked first, as `Machines.check_deployment` does. One that fails, or that somebody else
-        takes, is replaced by the next, and nothing is done with what somebody else has by then. A machine that is
-        reserved for a pool, by a tag that begins with `palette-maas_`, is left out, unless `machines` names it or
-        the tag. `timeout` is the longest time for each deployment.
+        Each machine is checked first, as in `Machines.check_deployment`. If a machine fails or another process
+        allocates it, the next candidate replaces it. Machines that another process has taken over are never
+        modified. `timeout` applies to each deployment separately.
+
+        Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+        `machines` selects the machine or that tag.
 
         Args:
-            machines: The machines to choose from; those among them that are Ready are tried, the smallest first.
-            deployment: How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine,
-                `palette-maas.operation`, tells them from those of other calls with the same name.
-            attempts: So many machines are tried at most. Default: two more than are wanted.
-            after_failure: What becomes of those that fail.
-            at_once: So many machines are deployed at the same time at most. Default: all that are wanted.
-            free_timeout: The longest wait for machines to become free, in seconds; 0 waits for none. Default: the
-                `timeout` of the call if it has one, else 0.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            machines: A filter for the candidate machines. Ready machines that match are tried, smallest first.
+            deployment: The deployment options for each machine. If you set `agent_name`, you can list the machines by
+                that name. The `palette-maas.operation` workload annotation distinguishes them from machines that other
+                calls deployed under the same name.
+            attempts: Maximum number of machines to try. Default: the requested count plus two.
+            after_failure: What to do with a machine whose deployment fails.
+            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
+                Default: the call's `timeout` if set, otherwise 0.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            If machines are missing in the end: `NoMatchingMachineError` if no others are free, `FailedStateError` if
-                too many failed, `TimeoutError` if they took too long. The error's details have the `machines` that are
-                Deployed and stay so, how many are `missing`, those that `failed` with a diagnosis of each, and those
-                that were `skipped`.
+            Fails if fewer than `count` machines are deployed: with `NoMatchingMachineError` if no more machines are
+                available, `FailedStateError` if too many failed, or `TimeoutError` if they took too long. The error
+                details list the `machines` that remain Deployed, the number `missing`, the machines that `failed` (each
+                with a diagnosis) and those that were `skipped`.
         """
         return self._client.invoke("Machines.deploy", {
             "count": count,
@@ -4898,29 +5032,31 @@ class Machines(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Deployment:
-        """Deploys one of the machines that fit and waits for it. If it fails, the reason is kept, and the next one has
-        its turn.
+        """Deploys one matching machine and waits for it. If the deployment fails, records the reason and tries the next
+        machine.
 
-        `Machines.deploy` does the same for many machines.
+        Use `Machines.deploy` to deploy several machines.
 
         Args:
-            machines: The machines to choose from; those among them that are Ready are tried, the smallest first.
-            deployment: How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine,
-                `palette-maas.operation`, tells them from those of other calls with the same name.
-            attempts: So many machines are tried at most. Default: two more than are wanted.
-            after_failure: What becomes of those that fail.
-            at_once: So many machines are deployed at the same time at most. Default: all that are wanted.
-            free_timeout: The longest wait for machines to become free, in seconds; 0 waits for none. Default: the
-                `timeout` of the call if it has one, else 0.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            machines: A filter for the candidate machines. Ready machines that match are tried, smallest first.
+            deployment: The deployment options for each machine. If you set `agent_name`, you can list the machines by
+                that name. The `palette-maas.operation` workload annotation distinguishes them from machines that other
+                calls deployed under the same name.
+            attempts: Maximum number of machines to try. Default: the requested count plus two.
+            after_failure: What to do with a machine whose deployment fails.
+            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
+                Default: the call's `timeout` if set, otherwise 0.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `NoMatchingMachineError` if none is free, `FailedStateError` if all that were tried failed, `TimeoutError`
-                if they took too long: the error's details have a diagnosis of each.
+            `NoMatchingMachineError` if no machine is available. `FailedStateError` if every attempt failed, or
+                `TimeoutError` if the attempts took too long. The error details contain a diagnosis of each attempt.
         """
         return self._client.invoke("Machines.deploy_any", {
             "machines": machines,
@@ -4948,25 +5084,27 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[DeployCheck]:
-        """Whether the machines that `Machines.deploy_any` would choose from can be deployed, without changing anything:
-        their status, disks that suit the system, a linked interface and free addresses, image and kernel for their
-        architecture, power, tests, the user's right. Each answer also names the disks that the deployment would
-        clear.
+        """Checks whether the candidate machines can be deployed, without changing anything.
+
+        The candidates are the machines that `Machines.deploy_any` would choose from. The check covers status,
+        storage layout, a linked interface, free IP addresses, image and kernel, power control, test results and your
+        permissions. Each result also lists the disks that the deployment would wipe.
 
         Args:
-            machines: The machines to choose from; those among them that are Ready are tried, the smallest first.
-            deployment: How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine,
-                `palette-maas.operation`, tells them from those of other calls with the same name.
-            attempts: So many machines are tried at most. Default: two more than are wanted.
-            after_failure: What becomes of those that fail.
-            at_once: So many machines are deployed at the same time at most. Default: all that are wanted.
-            free_timeout: The longest wait for machines to become free, in seconds; 0 waits for none. Default: the
-                `timeout` of the call if it has one, else 0.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            machines: A filter for the candidate machines. Ready machines that match are tried, smallest first.
+            deployment: The deployment options for each machine. If you set `agent_name`, you can list the machines by
+                that name. The `palette-maas.operation` workload annotation distinguishes them from machines that other
+                calls deployed under the same name.
+            attempts: Maximum number of machines to try. Default: the requested count plus two.
+            after_failure: What to do with a machine whose deployment fails.
+            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
+                Default: the call's `timeout` if set, otherwise 0.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            Those of `Machines.list`. A machine that cannot be read has a line that says so.
+            The same errors as `Machines.list`. A machine that cannot be parsed gets a result that reports this.
         """
         return self._client.invoke("Machines.check_deployment", {
             "machines": machines,
@@ -4998,39 +5136,40 @@ class Machines(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """A machine that is there, commissioned and tested: the one that MAAS knows already, else a new one. Doing it
-        again does no harm, also after an answer that got lost, or in several programs at once. Needs an
-        administrator.
+        """Ensures that a machine exists in MAAS and has been commissioned and tested. Adds the machine if MAAS does not
+        know it. Requires admin permissions.
 
-        Of a machine that MAAS knows, another host name, domain, power type or power parameter is corrected.
-        `unchanged` of the answer says that it was there as asked. A machine that is in use is never commissioned,
-        and answered as it is.
+        The call is idempotent. It is safe to repeat after a lost response and to run from several processes at once.
+
+        For an existing machine, the hostname, domain, power type and power parameters are updated if they differ.
+        `unchanged` in the result is true if nothing had to change. A machine that is in use is never commissioned
+        and is returned in its current state.
 
         Args:
-            architecture: The architecture, e.g. `amd64`.
-            mac_addresses: The MAC addresses of its cards. With the power type `ipmi` there need not be any:
-                commissioning finds them.
-            serial: The serial number that the firmware tells.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            hostname: The name, with or without domain. Default: one that MAAS invents; without MAC addresses one that
-                is made of the power controller's address, e.g. `bmc-10-0-0-9`.
-            domain: The DNS domain, by name.
-            description: Free text.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests; `none` for none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            architecture: The architecture, such as `amd64`.
+            mac_addresses: The MAC addresses of the machine's NICs. Optional with the `ipmi` power type, because
+                commissioning discovers them.
+            serial: The system serial number reported by the firmware.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            hostname: The hostname, with or without the domain. Default: a name generated by MAAS or, if there are no
+                MAC addresses, a name derived from the BMC address, such as `bmc-10-0-0-9`.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run. Use `none` to skip testing.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `InvalidInputError` names the machines if several have the MAC addresses, the power controller or the serial
-                number, if it is not certain whose the power controller is, or if it is that of a machine with other MAC
-                addresses; nothing is added or changed then. `ForbiddenError` before anything is done if the user is no
-                administrator and something is to be done, `FailedStateError` with a diagnosis if commissioning or a
-                test failed.
+            `InvalidInputError` if the match is ambiguous: several machines have the MAC addresses, BMC or serial
+                number, the BMC's machine is uncertain, or the BMC belongs to a machine with other MAC addresses. The
+                error names the machines, and nothing is changed. `ForbiddenError`, before any change, if a change is
+                needed and you are not an admin. `FailedStateError`, with a diagnosis, if commissioning or a test fails.
         """
         return self._client.invoke("Machines.ensure", {
             "architecture": architecture,
@@ -5065,24 +5204,25 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Commissions machines, each for itself.
+        """Commissions several machines independently.
 
         Args:
-            wait: Whether the call answers once commissioning and its tests are over. For a time limit of your own, call
+            wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            skip_bmc_config: Whether to leave the power controller alone.
-            skip_networking: Whether to leave the network's configuration alone.
-            skip_storage: Whether to leave the disks' configuration alone.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests after it; `none` for none. Default: those with the tag
-                `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            skip_bmc_config: Whether to skip BMC configuration.
+            skip_networking: Whether to keep the existing network configuration.
+            skip_storage: Whether to keep the existing storage configuration.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
+                testing. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return self._client.invoke("Machines.commission_each", {
             "system_ids": system_ids,
@@ -5109,19 +5249,20 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Tests machines, each for itself.
+        """Runs hardware tests on several machines independently.
 
         Args:
-            wait: Whether the call answers once the tests are over. For a time limit of your own, call
+            wait: Whether to wait until the tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            testing_scripts: Names and tags of the tests. Default: those with the tag `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            testing_scripts: The names or tags of the tests to run. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return self._client.invoke("Machines.test_each", {
             "system_ids": system_ids,
@@ -5160,38 +5301,43 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Begins to deploy machines, each for itself.
+        """Starts deploying several machines independently.
 
         Args:
-            distro_series: The release: `jammy`, `ubuntu/jammy`, or `custom/name` for an uploaded image.
-            hwe_kernel: The kernel, e.g. `ga-22.04`.
-            user_data: What cloud-init gets: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
-            agent_name: A name of the caller's choice by which the machine is found again, if it is not allocated yet.
+            distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
+                uploaded image.
+            hwe_kernel: The kernel to deploy, such as `ga-22.04`.
+            user_data: The cloud-init user data, as plain text or bytes.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
+            agent_name: A label of your choice for finding the machine later. Used only if the machine is not yet
+                allocated.
             comment: A comment for the event log.
-            bridge_all: Whether to make a bridge on each interface.
-            bridge_type: `standard` or `ovs`.
-            bridge_stp: Whether the bridges run the spanning tree protocol.
+            bridge_all: Whether to create a bridge on each configured interface.
+            bridge_type: The bridge type: `standard` or `ovs`.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridges.
             bridge_fd: The bridges' forward delay, in seconds.
-            ephemeral: Whether to run from memory and leave the disks alone.
-            keep_disks: Disks, by name, whose content stays. Their entries are deleted from MAAS, which then leaves them
-                alone; commissioning or hardware sync brings the entries back. The machine must be Ready. Needs an
-                administrator.
-            wait: Whether `MachineHandle.deploy` answers once the machine is Deployed. For a time limit of your own,
-                call `MachineHandle.wait_deployed` instead.
-            install_rackd: Whether to make it a rack controller. MAAS refuses that by now. Only versions up to 3.8 know
-                it.
-            install_kvm: Whether to make it a KVM host. Needs an administrator. Only versions up to 3.8 know it.
-            register_vmhost: Whether to make it an LXD host. Needs an administrator. Only versions 3.0 to 3.8 know it.
-            enable_hw_sync: Whether hardware changes are reported while it is deployed. Needs version 3.2 or newer.
-            enable_kernel_crash_dump: Whether a kernel crash is dumped. Needs version 3.6 or newer.
+            ephemeral: Whether to deploy the OS in memory without touching the disks.
+            keep_disks: The names of disks whose data to preserve. They are removed from the machine's record in MAAS so
+                that deployment does not wipe them. Commissioning or hardware sync adds them again. The machine must be
+                Ready. Requires admin permissions.
+            wait: Whether `MachineHandle.deploy` waits until the machine is Deployed. To set your own timeout, call
+                `MachineHandle.wait_deployed` instead.
+            install_rackd: Whether to install a rack controller on the machine. Current MAAS versions reject this
+                option. Supported up to version 3.8.
+            install_kvm: Whether to set up the machine as a KVM host. Requires admin permissions. Supported up to
+                version 3.8.
+            register_vmhost: Whether to set up the machine as an LXD VM host. Requires admin permissions. Supported in
+                versions 3.0 to 3.8.
+            enable_hw_sync: Whether the deployed machine periodically reports hardware changes to MAAS. Requires version
+                3.2 or later.
+            enable_kernel_crash_dump: Whether kernel crash dumps are enabled. Requires version 3.6 or later.
             vcenter_registration: Whether an ESXi host is registered with vCenter.
             license_key: The licence key of a Windows image.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return self._client.invoke("Machines.deploy_each", {
             "system_ids": system_ids,
@@ -5233,25 +5379,25 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Releases machines, each for itself; `Machines.release_many` releases all or none, and says which machines to
-        be careful with.
+        """Releases several machines independently. For an all-or-nothing release, and a warning about cluster nodes,
+        see `Machines.release_many`.
 
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' own secure erasure where they have one; with `erase`. A region that
-                erases the disks of every released machine does it in its own way (`disk_erase_with_secure_erase`,
-                `disk_erase_with_quick_erase`).
-            quick_erase: Whether to erase only the beginning and the end; with `erase`.
-            force: Whether to release a VM host with its machines.
-            scripts: Scripts to run before the release. Needs version 3.5 or newer.
-            wait: Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it
-                is, call `MachineHandle.wait_released` instead.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+                erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
+                settings apply instead.
+            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            force: Whether to release the machine even if it is a VM host, together with its VMs.
+            scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
+            wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
+                `MachineHandle.wait_released` instead.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return self._client.invoke("Machines.release_each", {
             "system_ids": system_ids,
@@ -5272,13 +5418,13 @@ class Machines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Deletes machines, each for itself. One that is gone already is done.
+        """Deletes several machines independently. A machine that no longer exists counts as a success.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return self._client.invoke("Machines.delete_each", {"system_ids": system_ids}, timeout)
 
@@ -5328,58 +5474,64 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[MachineChange]:
-        """The machines that the filter lets through, and then everything that happens to them, without end.
+        """Watches the machines that match the filter. Yields the current machines first, and then every change,
+        indefinitely.
 
-        A change of a status is seen after some 5 s, any other within 2 minutes. It costs the server little, however
-        many machines there are. A region that restarts meanwhile is waited for.
+        Status changes appear after about 5 seconds, and other changes within 2 minutes. The load on MAAS is low
+        regardless of the number of machines. The watch survives a restart of the region controller.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            Those of `Machines.list`, in place of an element; then the watch has ended. If the region does not answer,
-                that is after 15 minutes.
+            Yields an error from `Machines.list` in place of an item, which ends the watch. If MAAS is unreachable, the
+                watch retries for 15 minutes first.
         """
         return Pages(self._client, "Machines.watch", {
             "hostname": hostname,
@@ -5426,7 +5578,10 @@ class Machines(Calls):
 
 
 class AsyncMachines(Calls):
-    """Machines."""
+    """Lists, allocates, enlists and deploys machines.
+
+    These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
+    """
 
     __slots__ = ()
 
@@ -5477,54 +5632,59 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[maas.Planned]:
-        """What `Machines.apply_each` would do with these arguments. Nothing is changed.
+        """Previews the changes that `Machines.apply_each` would make. Does not change anything.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            Those of `Machines.list`; why the description would be refused for one machine stands in its own answer.
+            The same errors as `Machines.list`. An error for a single machine is reported in that machine's result.
         """
         return await self._client.invoke("Machines.plan_each", {
             "description": description,
@@ -5617,57 +5777,63 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[maas.Applied]:
-        """Makes all machines that the filter lets through what the description says, each for itself. Without any
-        condition these are all machines of the region: that will do for names, places and tags, but not for disks,
-        interfaces or anything that goes.
+        """Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
+
+        An empty filter matches every machine in the region. That is allowed for names, placement and tags, but not
+        for a description that changes disks or interfaces or removes anything.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` without a condition where one is needed; those of `Machines.list`; what goes wrong with
-                one machine stands in its own answer.
+            `InvalidInputError` if the description requires a filter and the filter is empty, or the errors of
+                `Machines.list`. An error for a single machine is reported in that machine's result.
         """
         return await self._client.invoke("Machines.apply_each", {
             "description": description,
@@ -5759,57 +5925,63 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Machine]:
-        """The machines that the filter lets through, decoded while they arrive.
+        """Lists the machines that match the filter. The response is parsed as it streams in.
 
-        MAAS has no pages here; a machine costs the server some 25 ms and 30 kB, so filter on the server.
+        MAAS does not paginate this list, and each machine adds about 25 ms and 30 kB. Use the filter instead of
+        filtering the result.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if a zone, pool or tag does not exist. A machine that cannot be read is in
-                `List.unreadable`.
+            `BadRequestError` if a zone, resource pool or tag does not exist. A machine that cannot be parsed is
+                reported in `List.unreadable`.
         """
         return await self._client.invoke("Machines.list", {
             "hostname": hostname,
@@ -5861,25 +6033,25 @@ class AsyncMachines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """The machine of this system id.
+        """Gets a machine by system ID.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `MachineHandle.get`.
+            The same errors as `MachineHandle.get`.
         """
         return await self._client.invoke("Machines.get", {"system_id": system_id}, timeout)
 
     @checked
     async def find(self, hostname: str, *, timeout: float | timedelta | None = None) -> Machine:
-        """The machine of this name, exact in case, with or without its domain; one filtered call.
+        """Finds a machine by hostname or FQDN. The match is case-sensitive and takes one request.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that the user may see.
+            `NotFoundError` if you cannot see a machine with this name.
         """
         return await self._client.invoke("Machines.find", {"hostname": hostname}, timeout)
 
@@ -5925,56 +6097,64 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Allocates a Ready machine to the caller: the cheapest that satisfies everything.
+        """Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become
+        its owner.
 
-        A machine that is reserved for a pool, by a tag that begins with `palette-maas_`, is left out, unless
-        `system_id`, `hostname` or `tags` name it. The call is not repeated when its answer gets lost: set
-        `agent_name` to find the machine then.
+        Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+        you select them with `system_id`, `hostname` or `tags`.
+
+        The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
+        case.
 
         Args:
-            hostname: The hostname, with or without domain.
-            system_id: One of these system ids. Without any, MAAS up to 3.7 may compose a virtual machine if nothing
-                else fits.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            min_cpu_speed_mhz: At least so fast a processor, in MHz.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            disk_constraints: Disks like these; the first is the boot disk.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz;nic1:fabric=lab`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            fabric_classes: Connected to a fabric of one of these classes.
-            not_fabric_classes: Connected to no fabric of these classes.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            agent_name: A name of the caller's choice by which the machine is found again (`agent_name`), also if the
-                answer to the allocation got lost.
+            hostname: The hostname of the machine to allocate, with or without the domain.
+            system_id: Only machines with one of these system IDs. If omitted, MAAS 3.7 and older may compose a VM when
+                no machine matches.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            min_cpu_speed_mhz: Minimum CPU speed, in MHz.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            disk_constraints: Only machines with disks that satisfy these constraints. The first constraint is for the
+                boot disk.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz;nic1:fabric=lab`. An alternative
+                to `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            fabric_classes: Only machines connected to a fabric of one of these classes.
+            not_fabric_classes: Excludes machines connected to a fabric of any of these classes.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            agent_name: A label of your choice to record on the allocation. Use it with `agent_name` to find the machine
+                later, even if the allocation response is lost.
             comment: A comment for the event log.
-            bridge_all: Whether to make a bridge on each interface.
-            bridge_type: `standard` or `ovs`.
-            bridge_stp: Whether the bridges run the spanning tree protocol.
+            bridge_all: Whether to create a bridge on each configured interface.
+            bridge_type: The bridge type: `standard` or `ovs`.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridges.
             bridge_fd: The bridges' forward delay, in seconds.
-            dry_run: Whether to only say which machine it would be.
-            verbose: Whether to name all devices that match, not only those of the machine.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            dry_run: Whether to return the matching machine without allocating it.
+            verbose: Whether to report the matching devices of all machines, not only those of the allocated machine.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NoMatchingMachineError` if there is none, `BadRequestError` if a constraint names something that does not
-                exist, `OutcomeUnknownError` if the answer got lost.
+            `NoMatchingMachineError` if no machine matches. `BadRequestError` if a constraint refers to something that
+                does not exist. `OutcomeUnknownError` if the response was lost.
         """
         return await self._client.invoke("Machines.allocate", {
             "hostname": hostname,
@@ -6030,30 +6210,31 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[str]:
-        """Releases several machines at once and returns the system ids of those that were released; with `wait` once
-        they have been given back.
+        """Releases several machines in one request. Returns the system IDs of the released machines. With `wait`,
+        returns after the release has finished.
 
-        The nodes of a cluster are machines of the user whose key the cluster was given: a list by `owner` has them
-        too, and releasing them destroys the cluster. Choose by `agent_name`, which is given when a machine is
-        allocated or deployed, or release what the program itself got.
+        Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster
+        uses, and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or
+        deployment, or release only machines that your code allocated.
 
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' own secure erasure where they have one; with `erase`. A region that
-                erases the disks of every released machine does it in its own way (`disk_erase_with_secure_erase`,
-                `disk_erase_with_quick_erase`).
-            quick_erase: Whether to erase only the beginning and the end; with `erase`.
-            force: Whether to release a VM host with its machines.
-            scripts: Scripts to run before the release. Needs version 3.5 or newer.
-            wait: Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it
-                is, call `MachineHandle.wait_released` instead.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+                erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
+                settings apply instead.
+            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            force: Whether to release the machine even if it is a VM host, together with its VMs.
+            scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
+            wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
+                `MachineHandle.wait_released` instead.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if one is unknown, `StateConflictError` if one is in a state that forbids it; then none is
-                released. With `wait` also those of `MachineHandle.wait_released`.
+            `BadRequestError` if a machine is unknown, or `StateConflictError` if a machine's status does not allow a
+                release. In both cases, no machine is released. With `wait`, also the errors of
+                `MachineHandle.wait_released`.
         """
         return await self._client.invoke("Machines.release_many", {
             "system_ids": system_ids,
@@ -6093,33 +6274,35 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Machine:
-        """Adds a machine. An administrator's is commissioned at once, unless `commission` says otherwise. With the
-        power type `ipmi` there need not be any MAC address: commissioning finds them.
+        """Adds a machine to MAAS. If you are an admin, MAAS commissions it immediately unless `commission` is false.
+        With the `ipmi` power type, MAC addresses are optional because commissioning discovers them.
 
         Args:
-            hostname: The name, with or without domain. Default: one that MAAS invents.
-            domain: The DNS domain, by name.
-            description: Free text.
-            subarchitecture: The kind of hardware, if the architecture does not say it. Default `generic`.
-            min_hwe_kernel: The oldest kernel that it may run.
-            power_type: How it is switched, e.g. `ipmi`, `redfish` or `manual`.
-            power_parameters: The parameters of that.
-            power_parameters_skip_check: Whether to take them unchecked.
-            commission: Whether to commission it at once. Default true if an administrator adds it.
-            deployed: Whether it runs already and is only to be known. Needs version 3.1 or newer.
-            is_dpu: Whether it is a data processing unit. Needs version 3.7 or newer.
-            enable_ssh: Whether SSH stays open after commissioning.
-            skip_bmc_config: Whether commissioning leaves the power controller alone.
-            skip_networking: Whether commissioning leaves the network's configuration alone.
-            skip_storage: Whether commissioning leaves the disks' configuration alone.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests after it; `none` for none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname, with or without the domain. Default: a name generated by MAAS.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            subarchitecture: The subarchitecture, if `architecture` does not include one. Default: `generic`.
+            min_hwe_kernel: The minimum kernel version that the machine may run.
+            power_type: The power driver, such as `ipmi`, `redfish` or `manual`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters_skip_check: Whether to skip validation of the power parameters.
+            commission: Whether to commission the machine immediately. Default: true for admins.
+            deployed: Whether to register a machine that is already running an OS as Deployed. Requires version 3.1 or
+                later.
+            is_dpu: Whether the machine is a data processing unit (DPU). Requires version 3.7 or later.
+            enable_ssh: Whether to allow SSH access after commissioning.
+            skip_bmc_config: Whether commissioning skips BMC configuration.
+            skip_networking: Whether commissioning keeps the existing network configuration.
+            skip_storage: Whether commissioning keeps the existing storage configuration.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
+                testing.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if another node has one of the MAC addresses or the name, `BadRequestError` if there is
-                no image for the architecture or the power parameters do not fit.
+            `AlreadyExistsError` if another node has the hostname or one of the MAC addresses. `BadRequestError` if
+                there is no image for the architecture or the power parameters are invalid.
         """
         return await self._client.invoke("Machines.create", {
             "architecture": architecture,
@@ -6165,27 +6348,28 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds all machines that a chassis or a hypervisor tells of. They appear after the answer. Needs an
-        administrator.
+        """Enlists all machines in a chassis or hypervisor. The machines appear in MAAS after the call returns. Requires
+        an administrator.
 
         Args:
-            username: The user who logs in.
-            password: The password of that.
-            accept_all: Whether to commission the machines at once.
-            rack_controller: The rack controller that reaches it, by system id or name.
-            domain: The DNS domain of the machines, by name.
-            prefix_filter: Only machines whose names begin so.
-            power_control: How a SeaMicro chassis switches: `ipmi`, `restapi` or `restapi2`.
+            username: The username for the chassis.
+            password: The password for the chassis.
+            accept_all: Whether to commission the enlisted machines immediately.
+            rack_controller: The system ID or hostname of the rack controller that can reach the chassis.
+            domain: The name of the DNS domain for the enlisted machines.
+            prefix_filter: Enlists only machines whose names start with this prefix.
+            power_control: The power control method for a SeaMicro chassis: `ipmi`, `restapi` or `restapi2`.
             token_name: The name of a Proxmox token.
-            token_secret: The secret of that.
-            verify_ssl: Whether to check Proxmox's certificate.
-            port: The port, of VMware and Microsoft OCS.
-            protocol: `http` or `https`, of VMware.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            token_secret: The secret of the Proxmox API token.
+            verify_ssl: Whether to verify the TLS certificate of Proxmox.
+            port: The port to connect to. VMware and Microsoft OCS only.
+            protocol: The protocol to use: `http` or `https`. VMware only.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` lists the types, `UnavailableError` if no rack controller is connected.
+            `BadRequestError` if the chassis type is unknown; the error lists the valid types. `UnavailableError` if no
+                rack controller is connected.
         """
         await self._client.invoke("Machines.add_chassis", {
             "chassis_type": chassis_type,
@@ -6212,22 +6396,22 @@ class AsyncMachines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[Machine]:
-        """Accepts New machines that enlisted themselves: they are commissioned. Needs an administrator.
+        """Accepts enlisted machines in the New state, which starts commissioning. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if one is unknown.
+            `BadRequestError` if a machine is unknown.
         """
         return await self._client.invoke("Machines.accept", {"system_ids": system_ids}, timeout)
 
     @checked
     async def accept_all(self, *, timeout: float | timedelta | None = None) -> List[Machine]:
-        """Accepts all New machines. Needs an administrator.
+        """Accepts all machines in the New state, which starts commissioning. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Machines.accept_all", {}, timeout)
 
@@ -6242,17 +6426,17 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Gives the configuration of one machine to others that are Ready or failed their tests. Needs an
-        administrator.
+        """Copies the storage or network configuration of one machine to others. The destinations must be Ready or
+        Failed testing. Requires an administrator.
 
         Args:
-            interfaces: The network's configuration.
-            storage: The disks' configuration.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            interfaces: Whether to copy the network configuration.
+            storage: Whether to copy the storage configuration.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` names each machine that it does not fit.
+            `BadRequestError` if the configuration does not fit a destination. The error names each such machine.
         """
         await self._client.invoke("Machines.clone_to", {
             "source": source,
@@ -6270,19 +6454,19 @@ class AsyncMachines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts machines into an availability zone. Needs an administrator.
+        """Moves machines to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Machines.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)
 
     @checked
     async def list_allocated(self, *, timeout: float | timedelta | None = None) -> List[Machine]:
-        """The user's Allocated machines.
+        """Lists the machines that are in the Allocated state and owned by you.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Machines.list_allocated", {}, timeout)
 
@@ -6293,28 +6477,29 @@ class AsyncMachines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How several machines are switched, by system id; passwords included. Needs an administrator.
+        """Gets the power parameters of several machines, including passwords. The result is keyed by system ID.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Machines.power_parameters", {"system_ids": system_ids}, timeout)
 
     @checked
     async def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether a machine has this MAC address, in any spelling.
+        """Checks whether a machine with this MAC address is registered. Accepts any common MAC address format.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Machines.is_registered", {"mac_address": mac_address}, timeout)
 
     @checked
     async def is_action_in_progress(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether the machine with this MAC address is being commissioned or deployed.
+        """Checks whether the machine with this MAC address is being commissioned or deployed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Machines.is_action_in_progress", {"mac_address": mac_address}, timeout)
 
@@ -6335,34 +6520,38 @@ class AsyncMachines(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Deployments:
-        """Deploys so many machines side by side and waits for all of them.
+        """Deploys `count` machines in parallel and waits for all of them.
 
-        Each machine is checked first, as `Machines.check_deployment` does. One that fails, or that somebody else
-        takes, is replaced by the next, and nothing is done with what somebody else has by then. A machine that is
-        reserved for a pool, by a tag that begins with `palette-maas_`, is left out, unless `machines` names it or
-        the tag. `timeout` is the longest time for each deployment.
+        Each machine is checked first, as in `Machines.check_deployment`. If a machine fails or another process
+        allocates it, the next candidate replaces it. Machines that another process has taken over are never
+        modified. `timeout` applies to each deployment separately.
+
+        Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
+        `machines` selects the machine or that tag.
 
         Args:
-            machines: The machines to choose from; those among them that are Ready are tried, the smallest first.
-            deployment: How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine,
-                `palette-maas.operation`, tells them from those of other calls with the same name.
-            attempts: So many machines are tried at most. Default: two more than are wanted.
-            after_failure: What becomes of those that fail.
-            at_once: So many machines are deployed at the same time at most. Default: all that are wanted.
-            free_timeout: The longest wait for machines to become free, in seconds; 0 waits for none. Default: the
-                `timeout` of the call if it has one, else 0.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            machines: A filter for the candidate machines. Ready machines that match are tried, smallest first.
+            deployment: The deployment options for each machine. If you set `agent_name`, you can list the machines by
+                that name. The `palette-maas.operation` workload annotation distinguishes them from machines that other
+                calls deployed under the same name.
+            attempts: Maximum number of machines to try. Default: the requested count plus two.
+            after_failure: What to do with a machine whose deployment fails.
+            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
+                Default: the call's `timeout` if set, otherwise 0.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            If machines are missing in the end: `NoMatchingMachineError` if no others are free, `FailedStateError` if
-                too many failed, `TimeoutError` if they took too long. The error's details have the `machines` that are
-                Deployed and stay so, how many are `missing`, those that `failed` with a diagnosis of each, and those
-                that were `skipped`.
+            Fails if fewer than `count` machines are deployed: with `NoMatchingMachineError` if no more machines are
+                available, `FailedStateError` if too many failed, or `TimeoutError` if they took too long. The error
+                details list the `machines` that remain Deployed, the number `missing`, the machines that `failed` (each
+                with a diagnosis) and those that were `skipped`.
         """
         return await self._client.invoke("Machines.deploy", {
             "count": count,
@@ -6394,30 +6583,32 @@ class AsyncMachines(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Deployment:
-        """Deploys one of the machines that fit and waits for it. If it fails, the reason is kept, and the next one has
-        its turn.
+        """Deploys one matching machine and waits for it. If the deployment fails, records the reason and tries the next
+        machine.
 
-        `Machines.deploy` does the same for many machines.
+        Use `Machines.deploy` to deploy several machines.
 
         Args:
-            machines: The machines to choose from; those among them that are Ready are tried, the smallest first.
-            deployment: How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine,
-                `palette-maas.operation`, tells them from those of other calls with the same name.
-            attempts: So many machines are tried at most. Default: two more than are wanted.
-            after_failure: What becomes of those that fail.
-            at_once: So many machines are deployed at the same time at most. Default: all that are wanted.
-            free_timeout: The longest wait for machines to become free, in seconds; 0 waits for none. Default: the
-                `timeout` of the call if it has one, else 0.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            machines: A filter for the candidate machines. Ready machines that match are tried, smallest first.
+            deployment: The deployment options for each machine. If you set `agent_name`, you can list the machines by
+                that name. The `palette-maas.operation` workload annotation distinguishes them from machines that other
+                calls deployed under the same name.
+            attempts: Maximum number of machines to try. Default: the requested count plus two.
+            after_failure: What to do with a machine whose deployment fails.
+            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
+                Default: the call's `timeout` if set, otherwise 0.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `NoMatchingMachineError` if none is free, `FailedStateError` if all that were tried failed, `TimeoutError`
-                if they took too long: the error's details have a diagnosis of each.
+            `NoMatchingMachineError` if no machine is available. `FailedStateError` if every attempt failed, or
+                `TimeoutError` if the attempts took too long. The error details contain a diagnosis of each attempt.
         """
         return await self._client.invoke("Machines.deploy_any", {
             "machines": machines,
@@ -6445,25 +6636,27 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[DeployCheck]:
-        """Whether the machines that `Machines.deploy_any` would choose from can be deployed, without changing anything:
-        their status, disks that suit the system, a linked interface and free addresses, image and kernel for their
-        architecture, power, tests, the user's right. Each answer also names the disks that the deployment would
-        clear.
+        """Checks whether the candidate machines can be deployed, without changing anything.
+
+        The candidates are the machines that `Machines.deploy_any` would choose from. The check covers status,
+        storage layout, a linked interface, free IP addresses, image and kernel, power control, test results and your
+        permissions. Each result also lists the disks that the deployment would wipe.
 
         Args:
-            machines: The machines to choose from; those among them that are Ready are tried, the smallest first.
-            deployment: How to deploy them. With an `agent_name` they are found by it, as usual; a note on each machine,
-                `palette-maas.operation`, tells them from those of other calls with the same name.
-            attempts: So many machines are tried at most. Default: two more than are wanted.
-            after_failure: What becomes of those that fail.
-            at_once: So many machines are deployed at the same time at most. Default: all that are wanted.
-            free_timeout: The longest wait for machines to become free, in seconds; 0 waits for none. Default: the
-                `timeout` of the call if it has one, else 0.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            machines: A filter for the candidate machines. Ready machines that match are tried, smallest first.
+            deployment: The deployment options for each machine. If you set `agent_name`, you can list the machines by
+                that name. The `palette-maas.operation` workload annotation distinguishes them from machines that other
+                calls deployed under the same name.
+            attempts: Maximum number of machines to try. Default: the requested count plus two.
+            after_failure: What to do with a machine whose deployment fails.
+            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
+                Default: the call's `timeout` if set, otherwise 0.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            Those of `Machines.list`. A machine that cannot be read has a line that says so.
+            The same errors as `Machines.list`. A machine that cannot be parsed gets a result that reports this.
         """
         return await self._client.invoke("Machines.check_deployment", {
             "machines": machines,
@@ -6495,40 +6688,41 @@ class AsyncMachines(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine:
-        """A machine that is there, commissioned and tested: the one that MAAS knows already, else a new one. Doing it
-        again does no harm, also after an answer that got lost, or in several programs at once. Needs an
-        administrator.
+        """Ensures that a machine exists in MAAS and has been commissioned and tested. Adds the machine if MAAS does not
+        know it. Requires admin permissions.
 
-        Of a machine that MAAS knows, another host name, domain, power type or power parameter is corrected.
-        `unchanged` of the answer says that it was there as asked. A machine that is in use is never commissioned,
-        and answered as it is.
+        The call is idempotent. It is safe to repeat after a lost response and to run from several processes at once.
+
+        For an existing machine, the hostname, domain, power type and power parameters are updated if they differ.
+        `unchanged` in the result is true if nothing had to change. A machine that is in use is never commissioned
+        and is returned in its current state.
 
         Args:
-            architecture: The architecture, e.g. `amd64`.
-            mac_addresses: The MAC addresses of its cards. With the power type `ipmi` there need not be any:
-                commissioning finds them.
-            serial: The serial number that the firmware tells.
-            power_type: How it is switched, e.g. `ipmi`.
-            power_parameters: The parameters of that.
-            hostname: The name, with or without domain. Default: one that MAAS invents; without MAC addresses one that
-                is made of the power controller's address, e.g. `bmc-10-0-0-9`.
-            domain: The DNS domain, by name.
-            description: Free text.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests; `none` for none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            architecture: The architecture, such as `amd64`.
+            mac_addresses: The MAC addresses of the machine's NICs. Optional with the `ipmi` power type, because
+                commissioning discovers them.
+            serial: The system serial number reported by the firmware.
+            power_type: The power driver, such as `ipmi`.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            hostname: The hostname, with or without the domain. Default: a name generated by MAAS or, if there are no
+                MAC addresses, a name derived from the BMC address, such as `bmc-10-0-0-9`.
+            domain: The name of the DNS domain.
+            description: A description of the machine.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run. Use `none` to skip testing.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `InvalidInputError` names the machines if several have the MAC addresses, the power controller or the serial
-                number, if it is not certain whose the power controller is, or if it is that of a machine with other MAC
-                addresses; nothing is added or changed then. `ForbiddenError` before anything is done if the user is no
-                administrator and something is to be done, `FailedStateError` with a diagnosis if commissioning or a
-                test failed.
+            `InvalidInputError` if the match is ambiguous: several machines have the MAC addresses, BMC or serial
+                number, the BMC's machine is uncertain, or the BMC belongs to a machine with other MAC addresses. The
+                error names the machines, and nothing is changed. `ForbiddenError`, before any change, if a change is
+                needed and you are not an admin. `FailedStateError`, with a diagnosis, if commissioning or a test fails.
         """
         return await self._client.invoke("Machines.ensure", {
             "architecture": architecture,
@@ -6563,24 +6757,25 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Commissions machines, each for itself.
+        """Commissions several machines independently.
 
         Args:
-            wait: Whether the call answers once commissioning and its tests are over. For a time limit of your own, call
+            wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            skip_bmc_config: Whether to leave the power controller alone.
-            skip_networking: Whether to leave the network's configuration alone.
-            skip_storage: Whether to leave the disks' configuration alone.
-            commissioning_scripts: Names and tags of further commissioning scripts.
-            testing_scripts: Names and tags of the hardware tests after it; `none` for none. Default: those with the tag
-                `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            skip_bmc_config: Whether to skip BMC configuration.
+            skip_networking: Whether to keep the existing network configuration.
+            skip_storage: Whether to keep the existing storage configuration.
+            commissioning_scripts: The names or tags of additional commissioning scripts to run.
+            testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
+                testing. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return await self._client.invoke("Machines.commission_each", {
             "system_ids": system_ids,
@@ -6607,19 +6802,20 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Tests machines, each for itself.
+        """Runs hardware tests on several machines independently.
 
         Args:
-            wait: Whether the call answers once the tests are over. For a time limit of your own, call
+            wait: Whether to wait until the tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
-            enable_ssh: Whether it stays on afterwards, with SSH open.
-            testing_scripts: Names and tags of the tests. Default: those with the tag `commissioning`.
-            parameters: What scripts take: `smartctl-validate_storage` is the parameter `storage` of one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
+            testing_scripts: The names or tags of the tests to run. Default: the tests tagged `commissioning`.
+            parameters: Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter
+                of the `smartctl-validate` script.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return await self._client.invoke("Machines.test_each", {
             "system_ids": system_ids,
@@ -6658,38 +6854,43 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Begins to deploy machines, each for itself.
+        """Starts deploying several machines independently.
 
         Args:
-            distro_series: The release: `jammy`, `ubuntu/jammy`, or `custom/name` for an uploaded image.
-            hwe_kernel: The kernel, e.g. `ga-22.04`.
-            user_data: What cloud-init gets: plain text or bytes.
-            user_data_base64: The same if it is in base64 already.
-            agent_name: A name of the caller's choice by which the machine is found again, if it is not allocated yet.
+            distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
+                uploaded image.
+            hwe_kernel: The kernel to deploy, such as `ga-22.04`.
+            user_data: The cloud-init user data, as plain text or bytes.
+            user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
+            agent_name: A label of your choice for finding the machine later. Used only if the machine is not yet
+                allocated.
             comment: A comment for the event log.
-            bridge_all: Whether to make a bridge on each interface.
-            bridge_type: `standard` or `ovs`.
-            bridge_stp: Whether the bridges run the spanning tree protocol.
+            bridge_all: Whether to create a bridge on each configured interface.
+            bridge_type: The bridge type: `standard` or `ovs`.
+            bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridges.
             bridge_fd: The bridges' forward delay, in seconds.
-            ephemeral: Whether to run from memory and leave the disks alone.
-            keep_disks: Disks, by name, whose content stays. Their entries are deleted from MAAS, which then leaves them
-                alone; commissioning or hardware sync brings the entries back. The machine must be Ready. Needs an
-                administrator.
-            wait: Whether `MachineHandle.deploy` answers once the machine is Deployed. For a time limit of your own,
-                call `MachineHandle.wait_deployed` instead.
-            install_rackd: Whether to make it a rack controller. MAAS refuses that by now. Only versions up to 3.8 know
-                it.
-            install_kvm: Whether to make it a KVM host. Needs an administrator. Only versions up to 3.8 know it.
-            register_vmhost: Whether to make it an LXD host. Needs an administrator. Only versions 3.0 to 3.8 know it.
-            enable_hw_sync: Whether hardware changes are reported while it is deployed. Needs version 3.2 or newer.
-            enable_kernel_crash_dump: Whether a kernel crash is dumped. Needs version 3.6 or newer.
+            ephemeral: Whether to deploy the OS in memory without touching the disks.
+            keep_disks: The names of disks whose data to preserve. They are removed from the machine's record in MAAS so
+                that deployment does not wipe them. Commissioning or hardware sync adds them again. The machine must be
+                Ready. Requires admin permissions.
+            wait: Whether `MachineHandle.deploy` waits until the machine is Deployed. To set your own timeout, call
+                `MachineHandle.wait_deployed` instead.
+            install_rackd: Whether to install a rack controller on the machine. Current MAAS versions reject this
+                option. Supported up to version 3.8.
+            install_kvm: Whether to set up the machine as a KVM host. Requires admin permissions. Supported up to
+                version 3.8.
+            register_vmhost: Whether to set up the machine as an LXD VM host. Requires admin permissions. Supported in
+                versions 3.0 to 3.8.
+            enable_hw_sync: Whether the deployed machine periodically reports hardware changes to MAAS. Requires version
+                3.2 or later.
+            enable_kernel_crash_dump: Whether kernel crash dumps are enabled. Requires version 3.6 or later.
             vcenter_registration: Whether an ESXi host is registered with vCenter.
             license_key: The licence key of a Windows image.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return await self._client.invoke("Machines.deploy_each", {
             "system_ids": system_ids,
@@ -6731,25 +6932,25 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Releases machines, each for itself; `Machines.release_many` releases all or none, and says which machines to
-        be careful with.
+        """Releases several machines independently. For an all-or-nothing release, and a warning about cluster nodes,
+        see `Machines.release_many`.
 
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' own secure erasure where they have one; with `erase`. A region that
-                erases the disks of every released machine does it in its own way (`disk_erase_with_secure_erase`,
-                `disk_erase_with_quick_erase`).
-            quick_erase: Whether to erase only the beginning and the end; with `erase`.
-            force: Whether to release a VM host with its machines.
-            scripts: Scripts to run before the release. Needs version 3.5 or newer.
-            wait: Whether to wait until the machine has been given back. To end the wait earlier, or to hear how far it
-                is, call `MachineHandle.wait_released` instead.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+                erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
+                settings apply instead.
+            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            force: Whether to release the machine even if it is a VM host, together with its VMs.
+            scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
+            wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
+                `MachineHandle.wait_released` instead.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return await self._client.invoke("Machines.release_each", {
             "system_ids": system_ids,
@@ -6770,13 +6971,13 @@ class AsyncMachines(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Deletes machines, each for itself. One that is gone already is done.
+        """Deletes several machines independently. A machine that no longer exists counts as a success.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            None: each machine has its own outcome.
+            None. Failures are reported in each machine's outcome.
         """
         return await self._client.invoke("Machines.delete_each", {"system_ids": system_ids}, timeout)
 
@@ -6826,58 +7027,64 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[MachineChange]:
-        """The machines that the filter lets through, and then everything that happens to them, without end.
+        """Watches the machines that match the filter. Yields the current machines first, and then every change,
+        indefinitely.
 
-        A change of a status is seen after some 5 s, any other within 2 minutes. It costs the server little, however
-        many machines there are. A region that restarts meanwhile is waited for.
+        Status changes appear after about 5 seconds, and other changes within 2 minutes. The load on MAAS is low
+        regardless of the number of machines. The watch survives a restart of the region controller.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            Those of `Machines.list`, in place of an element; then the watch has ended. If the region does not answer,
-                that is after 15 minutes.
+            Yields an error from `Machines.list` in place of an item, which ends the watch. If MAAS is unreachable, the
+                watch retries for 15 minutes first.
         """
         return AsyncPages(self._client, "Machines.watch", {
             "hostname": hostname,

@@ -12,64 +12,64 @@ from .._native import List
 
 
 class ConnectedMac(Model):
-    """The MAC address of a card on a network."""
+    """The MAC address of an interface that is connected to a network."""
 
     __slots__ = ()
 
     @property
     def mac_address(self) -> str:
-        """The MAC address."""
+        """The MAC address of the connected interface."""
         return self._get("mac_address")
 
 
 class Network(Model):
-    """A subnet as it was shown before MAAS 2.0."""
+    """A subnet in the legacy format used before MAAS 2.0."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name: `subnet-` and the subnet's number."""
+        """The network name: `subnet-` followed by the subnet ID."""
         return self._get("name")
 
     @property
     def ip(self) -> str:
-        """The network's address."""
+        """The network address."""
         return self._get("ip")
 
     @property
     def netmask(self) -> str:
-        """The network's mask."""
+        """The netmask."""
         return self._get("netmask")
 
     @property
     def vlan_tag(self) -> int:
-        """The VLAN's tag on the wire."""
+        """The 802.1Q VLAN ID (VID)."""
         return self._get("vlan_tag")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the network."""
         return self._get("description")
 
     @property
     def default_gateway(self) -> str | None:
-        """The gateway's address."""
+        """The IP address of the gateway."""
         return self._get("default_gateway")
 
     @property
     def dns_servers(self) -> list[str]:
-        """The DNS servers' addresses."""
+        """The IP addresses of the DNS servers."""
         return self._get("dns_servers")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the network."""
         return self._get("resource_uri")
 
 
 class Networks(Calls):
-    """Networks: what subnets were called before MAAS 2.0. They can only be read."""
+    """Reads subnets through the legacy networks API from before MAAS 2.0. This API is read-only."""
 
     __slots__ = ()
 
@@ -80,19 +80,19 @@ class Networks(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[Network]:
-        """All networks, or those that these machines are connected to.
+        """Lists all networks, or only those that the given nodes are connected to.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Networks.list", {"nodes": nodes}, timeout)
 
     @checked
     def get(self, network: str | Network, *, timeout: float | timedelta | None = None) -> Network:
-        """One network.
+        """Gets a network.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such network.
@@ -101,10 +101,10 @@ class Networks(Calls):
 
     @checked
     def connected_macs(self, network: str | Network, *, timeout: float | timedelta | None = None) -> List[ConnectedMac]:
-        """The cards on a network.
+        """Lists the MAC addresses that are connected to a network.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such network.
@@ -113,7 +113,7 @@ class Networks(Calls):
 
 
 class AsyncNetworks(Calls):
-    """Networks: what subnets were called before MAAS 2.0. They can only be read."""
+    """Reads subnets through the legacy networks API from before MAAS 2.0. This API is read-only."""
 
     __slots__ = ()
 
@@ -124,19 +124,19 @@ class AsyncNetworks(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[Network]:
-        """All networks, or those that these machines are connected to.
+        """Lists all networks, or only those that the given nodes are connected to.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Networks.list", {"nodes": nodes}, timeout)
 
     @checked
     async def get(self, network: str | Network, *, timeout: float | timedelta | None = None) -> Network:
-        """One network.
+        """Gets a network.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such network.
@@ -150,10 +150,10 @@ class AsyncNetworks(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[ConnectedMac]:
-        """The cards on a network.
+        """Lists the MAC addresses that are connected to a network.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such network.

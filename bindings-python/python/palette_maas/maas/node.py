@@ -13,28 +13,28 @@ from .._native import ANY, List, Secret
 
 
 class Service(Model):
-    """Something that runs on a controller."""
+    """A service that runs on a controller."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name, e.g. `dhcpd`."""
+        """The name of the service, such as `dhcpd`."""
         return self._get("name")
 
     @property
     def status(self) -> str:
-        """`running`, `degraded`, `dead`, `off` or `unknown`."""
+        """The service status: `running`, `degraded`, `dead`, `off` or `unknown`."""
         return self._get("status")
 
     @property
     def status_info(self) -> str:
-        """More about that."""
+        """Details about the service status."""
         return self._get("status_info")
 
 
 class Nodes(Calls):
-    """Nodes of any kind: machines, devices, controllers. What a kind does not have is empty."""
+    """Manages nodes of any type: machines, devices and controllers. Fields that do not apply to a node's type are empty."""
 
     __slots__ = ()
 
@@ -84,51 +84,56 @@ class Nodes(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[maas.Machine]:
-        """The nodes that the filter lets through.
+        """Lists the nodes that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Nodes.list", {
             "hostname": hostname,
@@ -180,10 +185,10 @@ class Nodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> maas.Machine:
-        """One node.
+        """Gets a node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -197,10 +202,10 @@ class Nodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a node. Answers whether there was one. Needs an administrator.
+        """Deletes a node. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -214,10 +219,11 @@ class Nodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the node. The result is a BSON document with the fields `lshw` and
+        `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -231,10 +237,10 @@ class Nodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a node is switched, passwords included. Needs an administrator.
+        """Gets the power parameters of a node, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -243,19 +249,19 @@ class Nodes(Calls):
 
     @checked
     def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether any node has this MAC address.
+        """Checks whether any node has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Nodes.is_registered", {"mac_address": mac_address}, timeout)
 
     @checked
     def is_action_in_progress(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether the node with this MAC address is being commissioned or deployed.
+        """Checks whether the node with this MAC address is being commissioned or deployed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Nodes.is_action_in_progress", {"mac_address": mac_address}, timeout)
 
@@ -267,16 +273,16 @@ class Nodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts nodes into an availability zone. Needs an administrator.
+        """Moves nodes to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Nodes.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)
 
 
 class AsyncNodes(Calls):
-    """Nodes of any kind: machines, devices, controllers. What a kind does not have is empty."""
+    """Manages nodes of any type: machines, devices and controllers. Fields that do not apply to a node's type are empty."""
 
     __slots__ = ()
 
@@ -326,51 +332,56 @@ class AsyncNodes(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[maas.Machine]:
-        """The nodes that the filter lets through.
+        """Lists the nodes that match the filter.
 
         Args:
-            hostname: The name without domain, exact in case.
-            system_id: The system id. A request holds some 250 of them.
-            mac_address: The MAC address of any interface.
-            zone: The availability zone, by name.
-            not_zone: Not in these availability zones.
-            pool: The resource pool, by name.
-            not_pool: Not in these resource pools.
-            tags: All of these tags.
-            not_tags: None of these tags.
-            status: The status.
-            owner: The owner's user name. Needs version 3.3 or newer.
-            power_state: Whether it is on. Needs version 3.3 or newer.
-            architecture: The architecture, e.g. `amd64` or `amd64/generic`.
-            domain: The DNS domain, by name.
-            agent_name: The name that was given at allocation. It is forgotten as soon as a release begins.
-            not_hostname: None of these names. Needs version 3.3 or newer.
-            not_system_id: None of these system ids. Needs version 3.3 or newer.
-            not_status: None of these statuses. Needs version 3.3 or newer.
-            not_owner: None of these owners. Needs version 3.3 or newer.
-            not_domain: Not in these DNS domains, by name. Needs version 3.3 or newer.
-            not_architecture: None of these architectures. Needs version 3.3 or newer.
-            min_cpu: At least so many processor cores.
-            min_memory_mib: At least so much memory, in MiB.
-            disk_constraints: Disks like these.
-            interface_constraints: Interfaces like these.
-            storage: The same as `disk_constraints` in MAAS's own grammar: `root:50(ssd),data:400`.
-            interfaces: The same as `interface_constraints` in MAAS's own grammar: `nic0:space=dmz`.
-            subnets: Connected to all of these subnets: `name:…`, `cidr:…`, `ip:…`, `space:…` or a number.
-            not_subnets: Connected to none of these subnets.
-            vlans: Connected to one of these VLANs: `name:…`, `vid:…`, `space:…`, `fabric:…`, `id:…` or the tag as a
-                number.
-            not_vlans: Connected to none of these VLANs.
-            fabrics: Connected to one of these fabrics, by name.
-            not_fabrics: Connected to none of these fabrics.
-            min_link_speed: At least so fast a connection, in Mbit/s.
-            devices: With such PCI or USB devices, e.g. `vendor_id=8086,product_id=1521`. Needs version 3.0 or newer.
-            pod: On this VM host, by name. Only versions up to 3.8 know it.
-            not_pod: Not on this VM host. Only versions up to 3.8 know it.
-            pod_type: On a VM host of this type: `lxd` or `virsh`. Only versions up to 3.8 know it.
-            not_pod_type: On no VM host of this type. Only versions up to 3.8 know it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
+            system_id: Only machines with one of these system IDs. One request can hold about 250 IDs.
+            mac_address: Only machines that have an interface with one of these MAC addresses.
+            zone: Only machines in one of these availability zones.
+            not_zone: Excludes machines in these availability zones.
+            pool: Only machines in one of these resource pools.
+            not_pool: Excludes machines in these resource pools.
+            tags: Only machines that have all of these tags.
+            not_tags: Excludes machines that have any of these tags.
+            status: Only machines with one of these statuses.
+            owner: Only machines owned by one of these users. Requires version 3.3 or later.
+            power_state: Only machines in one of these power states. Requires version 3.3 or later.
+            architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
+            domain: Only machines in one of these DNS domains.
+            agent_name: Only machines that were allocated with one of these agent names. MAAS clears the agent name as
+                soon as a release starts.
+            not_hostname: Excludes machines with these hostnames. Requires version 3.3 or later.
+            not_system_id: Excludes machines with these system IDs. Requires version 3.3 or later.
+            not_status: Excludes machines with these statuses. Requires version 3.3 or later.
+            not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
+            not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
+            not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
+            min_cpu: Minimum number of CPU cores.
+            min_memory_mib: Minimum memory, in MiB.
+            disk_constraints: Only machines with disks that satisfy these constraints.
+            interface_constraints: Only machines with network interfaces that satisfy these constraints.
+            storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
+                `disk_constraints`.
+            interfaces: Interface constraints in MAAS syntax, such as `nic0:space=dmz`. An alternative to
+                `interface_constraints`.
+            subnets: Only machines connected to all of these subnets. Each value is an ID, `name:…`, `cidr:…`, `ip:…` or
+                `space:…`.
+            not_subnets: Excludes machines connected to any of these subnets.
+            vlans: Only machines connected to one of these VLANs. Each value is a VID, `name:…`, `vid:…`, `space:…`,
+                `fabric:…` or `id:…`.
+            not_vlans: Excludes machines connected to any of these VLANs.
+            fabrics: Only machines connected to a fabric with one of these names.
+            not_fabrics: Excludes machines connected to any of these fabrics.
+            min_link_speed: Minimum link speed, in Mbit/s.
+            devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
+                version 3.0 or later.
+            pod: Only machines on the VM host with this name. Supported up to version 3.8.
+            not_pod: Excludes machines on the VM host with this name. Supported up to version 3.8.
+            pod_type: Only machines on a VM host of this type: `lxd` or `virsh`. Supported up to version 3.8.
+            not_pod_type: Excludes machines on VM hosts of this type. Supported up to version 3.8.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Nodes.list", {
             "hostname": hostname,
@@ -422,10 +433,10 @@ class AsyncNodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> maas.Machine:
-        """One node.
+        """Gets a node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -439,10 +450,10 @@ class AsyncNodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a node. Answers whether there was one. Needs an administrator.
+        """Deletes a node. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -456,10 +467,11 @@ class AsyncNodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What `lshw` and `lldp` reported, in BSON with these two fields.
+        """Gets the `lshw` and LLDP output for the node. The result is a BSON document with the fields `lshw` and
+        `lldp`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -473,10 +485,10 @@ class AsyncNodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """How a node is switched, passwords included. Needs an administrator.
+        """Gets the power parameters of a node, including passwords. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node.
@@ -485,19 +497,19 @@ class AsyncNodes(Calls):
 
     @checked
     async def is_registered(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether any node has this MAC address.
+        """Checks whether any node has this MAC address.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Nodes.is_registered", {"mac_address": mac_address}, timeout)
 
     @checked
     async def is_action_in_progress(self, mac_address: str, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether the node with this MAC address is being commissioned or deployed.
+        """Checks whether the node with this MAC address is being commissioned or deployed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Nodes.is_action_in_progress", {"mac_address": mac_address}, timeout)
 
@@ -509,9 +521,9 @@ class AsyncNodes(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Puts nodes into an availability zone. Needs an administrator.
+        """Moves nodes to an availability zone. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Nodes.set_zone", {"zone": zone, "system_ids": system_ids}, timeout)

@@ -13,86 +13,86 @@ from .._native import ANY, List
 
 
 Bus = Literal["PCIE", "USB"]
-"""How a device is plugged in.
+"""The bus that a device is attached to.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `PCIE`: PCI Express.
-* `USB`: USB.
+* `PCIE`: The PCI Express bus.
+* `USB`: The USB bus.
 """
 
 BusName = Literal["PCIE", "USB", "pcie", "usb"]
-"""What calls take for a `Bus`: what people see, or the server's own name."""
+"""A `Bus` as an argument: either its display name or its name in the API."""
 
 
 class NodeDevice(Model):
-    """Something that is plugged into a node."""
+    """A PCI or USB device in a node."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the device."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The node's system id."""
+        """The system ID of the node."""
         return self._get("system_id")
 
     @property
     def bus(self) -> Bus:
-        """How it is plugged in."""
+        """The bus that the device is attached to."""
         return self._get("bus")
 
     @property
     def bus_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `bus`."""
         return self._get("bus_name")
 
     @property
     def hardware_type(self) -> maas.HardwareType:
-        """What it is for."""
+        """The hardware category of the device, such as storage, network or GPU."""
         return self._get("hardware_type")
 
     @property
     def hardware_type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `hardware_type`."""
         return self._get("hardware_type_name")
 
     @property
     def vendor_id(self) -> str:
-        """The maker's number, in hexadecimal digits."""
+        """The vendor ID, in hexadecimal."""
         return self._get("vendor_id")
 
     @property
     def product_id(self) -> str:
-        """The model's number, in hexadecimal digits."""
+        """The product ID, in hexadecimal."""
         return self._get("product_id")
 
     @property
     def vendor_name(self) -> str:
-        """The maker."""
+        """The vendor name."""
         return self._get("vendor_name")
 
     @property
     def product_name(self) -> str:
-        """The model."""
+        """The product name."""
         return self._get("product_name")
 
     @property
     def commissioning_driver(self) -> str:
-        """The driver that commissioning used."""
+        """The kernel driver that the device used during commissioning."""
         return self._get("commissioning_driver")
 
     @property
     def bus_number(self) -> int:
-        """The number of the bus."""
+        """The bus number."""
         return self._get("bus_number")
 
     @property
     def device_number(self) -> int:
-        """The number on the bus."""
+        """The device number on the bus."""
         return self._get("device_number")
 
     @property
@@ -102,27 +102,29 @@ class NodeDevice(Model):
 
     @property
     def numa_node(self) -> int | None:
-        """The number of the NUMA node."""
+        """The index of the NUMA node that the device is attached to."""
         return self._get("numa_node")
 
     @property
     def physical_interface(self) -> maas.Interface | None:
-        """The network interface that it is."""
+        """The corresponding network interface, if the device is a NIC."""
         return self._get("physical_interface")
 
     @property
     def physical_blockdevice(self) -> maas.BlockDevice | None:
-        """The disk that it is."""
+        """The corresponding block device, if the device is a disk."""
         return self._get("physical_blockdevice")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the device."""
         return self._get("resource_uri")
 
 
 class NodeDevices(Handle):
-    """What is plugged into a node. One is named by its number or its place (`1:0`, `0000:01:00.0`)."""
+    """Manages the PCI and USB devices of a node. Identify a device by ID or by bus address, such as `1:0` or
+    `0000:01:00.0`.
+    """
 
     __slots__ = ()
 
@@ -130,7 +132,7 @@ class NodeDevices(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
@@ -147,18 +149,18 @@ class NodeDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[NodeDevice]:
-        """The devices that the filter lets through. Needs version 3.0 or newer.
+        """Lists the devices that match the filter. Requires version 3.0 or later.
 
         Args:
-            bus: How they are plugged in.
-            hardware_type: What they are for.
-            vendor_id: The maker's number, in hexadecimal digits.
-            product_id: The model's number, in hexadecimal digits.
-            vendor_name: The maker.
-            product_name: The model.
-            commissioning_driver: The driver that commissioning used.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            bus: Only devices on this bus.
+            hardware_type: Only devices in this hardware category.
+            vendor_id: Only devices with this vendor ID, in hexadecimal.
+            product_id: Only devices with this product ID, in hexadecimal.
+            vendor_name: Only devices with this vendor name.
+            product_name: Only devices with this product name.
+            commissioning_driver: Only devices that used this kernel driver during commissioning.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node device.
@@ -177,10 +179,10 @@ class NodeDevices(Handle):
 
     @checked
     def get(self, device: int | str | NodeDevice, *, timeout: float | timedelta | None = None) -> NodeDevice:
-        """One device. Needs version 3.0 or newer.
+        """Gets a device. Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node device.
@@ -189,10 +191,11 @@ class NodeDevices(Handle):
 
     @checked
     def delete(self, device: int | str | NodeDevice, *, timeout: float | timedelta | None = None) -> bool:
-        """Forgets a device. Answers whether there was one. Needs an administrator. Needs version 3.0 or newer.
+        """Removes a PCI or USB device from the node's record. Returns whether it existed. Requires an administrator.
+        Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node device.
@@ -201,7 +204,9 @@ class NodeDevices(Handle):
 
 
 class AsyncNodeDevices(Handle):
-    """What is plugged into a node. One is named by its number or its place (`1:0`, `0000:01:00.0`)."""
+    """Manages the PCI and USB devices of a node. Identify a device by ID or by bus address, such as `1:0` or
+    `0000:01:00.0`.
+    """
 
     __slots__ = ()
 
@@ -209,7 +214,7 @@ class AsyncNodeDevices(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
@@ -226,18 +231,18 @@ class AsyncNodeDevices(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[NodeDevice]:
-        """The devices that the filter lets through. Needs version 3.0 or newer.
+        """Lists the devices that match the filter. Requires version 3.0 or later.
 
         Args:
-            bus: How they are plugged in.
-            hardware_type: What they are for.
-            vendor_id: The maker's number, in hexadecimal digits.
-            product_id: The model's number, in hexadecimal digits.
-            vendor_name: The maker.
-            product_name: The model.
-            commissioning_driver: The driver that commissioning used.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            bus: Only devices on this bus.
+            hardware_type: Only devices in this hardware category.
+            vendor_id: Only devices with this vendor ID, in hexadecimal.
+            product_id: Only devices with this product ID, in hexadecimal.
+            vendor_name: Only devices with this vendor name.
+            product_name: Only devices with this product name.
+            commissioning_driver: Only devices that used this kernel driver during commissioning.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node device.
@@ -256,10 +261,10 @@ class AsyncNodeDevices(Handle):
 
     @checked
     async def get(self, device: int | str | NodeDevice, *, timeout: float | timedelta | None = None) -> NodeDevice:
-        """One device. Needs version 3.0 or newer.
+        """Gets a device. Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node device.
@@ -268,10 +273,11 @@ class AsyncNodeDevices(Handle):
 
     @checked
     async def delete(self, device: int | str | NodeDevice, *, timeout: float | timedelta | None = None) -> bool:
-        """Forgets a device. Answers whether there was one. Needs an administrator. Needs version 3.0 or newer.
+        """Removes a PCI or USB device from the node's record. Returns whether it existed. Requires an administrator.
+        Requires version 3.0 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node device.

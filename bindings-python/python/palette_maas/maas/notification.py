@@ -13,93 +13,93 @@ from .._native import List
 
 
 NotificationCategory = Literal["error", "warning", "success", "info"]
-"""How urgent a notification is.
+"""The severity of a notification.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `error`: Something failed.
-* `warning`: Something may fail.
-* `success`: Something was done.
-* `info`: Good to know.
+* `error`: An error notification.
+* `warning`: A warning notification.
+* `success`: A notification that an operation succeeded.
+* `info`: An informational notification.
 """
 
 
 class Notification(Model):
-    """A notification in MAAS's web page."""
+    """A notification that is shown in the MAAS web UI."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the notification."""
         return self._get("id")
 
     @property
     def ident(self) -> str | None:
-        """A name of the sender's choice."""
+        """An identifier chosen by the creator of the notification."""
         return self._get("ident")
 
     @property
     def message(self) -> str:
-        """The text; `{name}` stands for a value of `context`."""
+        """The message text. `{name}` placeholders are filled from `context`."""
         return self._get("message")
 
     @property
     def context(self) -> dict[str, Any]:
-        """Values for the text."""
+        """The values for the placeholders in the message."""
         return self._get("context")
 
     @property
     def category(self) -> NotificationCategory:
-        """How urgent it is."""
+        """The severity of the notification."""
         return self._get("category")
 
     @property
     def user(self) -> maas.User | None:
-        """The one user who sees it."""
+        """The user who sees the notification, if it targets one user."""
         return self._get("user")
 
     @property
     def users(self) -> bool:
-        """Whether all users see it."""
+        """Whether the notification is shown to all users."""
         return self._get("users")
 
     @property
     def admins(self) -> bool:
-        """Whether all administrators see it."""
+        """Whether the notification is shown to all admins."""
         return self._get("admins")
 
     @property
     def dismissable(self) -> bool:
-        """Whether it can be put away."""
+        """Whether users can dismiss the notification."""
         return self._get("dismissable")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the notification."""
         return self._get("resource_uri")
 
 
 class Notifications(Calls):
-    """Notifications in MAAS's web page."""
+    """Manages notifications in the MAAS web UI."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Notification]:
-        """The notifications that the user sees.
+        """Lists the notifications that are visible to you.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Notifications.list", {}, timeout)
 
     @checked
     def get(self, notification: int | Notification, *, timeout: float | timedelta | None = None) -> Notification:
-        """One notification.
+        """Gets a notification.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -121,18 +121,18 @@ class Notifications(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Notification:
-        """Shows a notification. Needs an administrator.
+        """Creates a notification. Requires an administrator.
 
         Args:
-            ident: A name of the sender's choice.
-            context: Values for `{name}` in the text.
-            category: How urgent it is.
-            user: The number of the one user who sees it.
-            users: Whether all users see it.
-            admins: Whether all administrators see it.
-            dismissable: Whether it can be put away. Default true.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            ident: An identifier chosen by the creator of the notification.
+            context: The values for `{name}` placeholders in the message.
+            category: The severity of the notification.
+            user: The ID of the user to show the notification to.
+            users: Whether the notification is shown to all users.
+            admins: Whether the notification is shown to all admins.
+            dismissable: Whether users can dismiss the notification. Default: true.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Notifications.create", {
             "message": message,
@@ -162,22 +162,22 @@ class Notifications(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Notification:
-        """Changes a notification. Needs an administrator.
+        """Updates a notification. Requires admin permissions.
 
         Args:
-            message: The text.
-            ident: A name of the sender's choice.
-            context: Values for `{name}` in the text.
-            category: How urgent it is.
-            user: The number of the one user who sees it.
-            users: Whether all users see it.
-            admins: Whether all administrators see it.
-            dismissable: Whether it can be put away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            message: The message text.
+            ident: An identifier chosen by the creator of the notification.
+            context: The values for `{name}` placeholders in the message.
+            category: The severity of the notification.
+            user: The ID of the user to show the notification to.
+            users: Whether the notification is shown to all users.
+            admins: Whether the notification is shown to all admins.
+            dismissable: Whether users can dismiss the notification.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the notification does not exist.
         """
         return self._client.invoke("Notifications.update", {
             "notification": notification,
@@ -194,22 +194,22 @@ class Notifications(Calls):
 
     @checked
     def dismiss(self, notification: int | Notification, *, timeout: float | timedelta | None = None) -> None:
-        """Puts a notification away for the user.
+        """Dismisses a notification for the current user.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ServerError` if it cannot be put away.
+            `ServerError` if the notification cannot be dismissed.
         """
         self._client.invoke("Notifications.dismiss", {"notification": notification}, timeout)
 
     @checked
     def delete(self, notification: int | Notification, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a notification. Answers whether there was one. Needs an administrator.
+        """Deletes a notification. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -218,25 +218,25 @@ class Notifications(Calls):
 
 
 class AsyncNotifications(Calls):
-    """Notifications in MAAS's web page."""
+    """Manages notifications in the MAAS web UI."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Notification]:
-        """The notifications that the user sees.
+        """Lists the notifications that are visible to you.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Notifications.list", {}, timeout)
 
     @checked
     async def get(self, notification: int | Notification, *, timeout: float | timedelta | None = None) -> Notification:
-        """One notification.
+        """Gets a notification.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -258,18 +258,18 @@ class AsyncNotifications(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Notification:
-        """Shows a notification. Needs an administrator.
+        """Creates a notification. Requires an administrator.
 
         Args:
-            ident: A name of the sender's choice.
-            context: Values for `{name}` in the text.
-            category: How urgent it is.
-            user: The number of the one user who sees it.
-            users: Whether all users see it.
-            admins: Whether all administrators see it.
-            dismissable: Whether it can be put away. Default true.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            ident: An identifier chosen by the creator of the notification.
+            context: The values for `{name}` placeholders in the message.
+            category: The severity of the notification.
+            user: The ID of the user to show the notification to.
+            users: Whether the notification is shown to all users.
+            admins: Whether the notification is shown to all admins.
+            dismissable: Whether users can dismiss the notification. Default: true.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Notifications.create", {
             "message": message,
@@ -299,22 +299,22 @@ class AsyncNotifications(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Notification:
-        """Changes a notification. Needs an administrator.
+        """Updates a notification. Requires admin permissions.
 
         Args:
-            message: The text.
-            ident: A name of the sender's choice.
-            context: Values for `{name}` in the text.
-            category: How urgent it is.
-            user: The number of the one user who sees it.
-            users: Whether all users see it.
-            admins: Whether all administrators see it.
-            dismissable: Whether it can be put away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            message: The message text.
+            ident: An identifier chosen by the creator of the notification.
+            context: The values for `{name}` placeholders in the message.
+            category: The severity of the notification.
+            user: The ID of the user to show the notification to.
+            users: Whether the notification is shown to all users.
+            admins: Whether the notification is shown to all admins.
+            dismissable: Whether users can dismiss the notification.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the notification does not exist.
         """
         return await self._client.invoke("Notifications.update", {
             "notification": notification,
@@ -331,22 +331,22 @@ class AsyncNotifications(Calls):
 
     @checked
     async def dismiss(self, notification: int | Notification, *, timeout: float | timedelta | None = None) -> None:
-        """Puts a notification away for the user.
+        """Dismisses a notification for the current user.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ServerError` if it cannot be put away.
+            `ServerError` if the notification cannot be dismissed.
         """
         await self._client.invoke("Notifications.dismiss", {"notification": notification}, timeout)
 
     @checked
     async def delete(self, notification: int | Notification, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a notification. Answers whether there was one. Needs an administrator.
+        """Deletes a notification. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.

@@ -13,81 +13,81 @@ from .._native import Secret
 
 
 class OidcProvider(Model):
-    """An identity provider that speaks OpenID Connect. One at a time is enabled."""
+    """An OpenID Connect (OIDC) identity provider. Only one can be enabled at a time."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the OIDC provider."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The unique name."""
+        """The unique name of the OIDC provider."""
         return self._get("name")
 
     @property
     def issuer_url(self) -> str:
-        """The provider's address."""
+        """The issuer URL of the provider."""
         return self._get("issuer_url")
 
     @property
     def client_id(self) -> str:
-        """Under which name it knows MAAS."""
+        """The OAuth client ID that MAAS is registered under."""
         return self._get("client_id")
 
     @property
     def client_secret(self) -> str:
-        """The password of that."""
+        """The OAuth client secret."""
         return self._get("client_secret")
 
     @property
     def enabled(self) -> bool:
-        """Whether users log in through it."""
+        """Whether users log in through this provider."""
         return self._get("enabled")
 
     @property
     def token_type(self) -> str:
-        """`JWT` or `Opaque`."""
+        """The access token type: `JWT` or `Opaque`."""
         return self._get("token_type")
 
     @property
     def vendor(self) -> str:
-        """Who makes it: `Generic`, `EntraID`, `Auth0` or `Keycloak`."""
+        """The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`."""
         return self._get("vendor")
 
     @property
     def redirect_uri(self) -> str:
-        """Where it sends users after they logged in."""
+        """The URI that the provider redirects users to after login."""
         return self._get("redirect_uri")
 
     @property
     def scopes(self) -> str:
-        """What it is asked for, separated by spaces."""
+        """The OAuth scopes to request, separated by spaces."""
         return self._get("scopes")
 
 
 class OidcProviders(Calls):
-    """Identity providers that speak OpenID Connect."""
+    """Manages OpenID Connect (OIDC) identity providers."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[OidcProvider]:
-        """All providers.
+        """Lists all OIDC providers.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("OidcProviders.list", {}, timeout)
 
     @checked
     def get(self, provider: int | OidcProvider, *, timeout: float | timedelta | None = None) -> OidcProvider:
-        """One provider. Needs an administrator. Needs version 3.8 or newer.
+        """Gets an OIDC provider. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such oidc provider.
@@ -96,13 +96,13 @@ class OidcProviders(Calls):
 
     @checked
     def active(self, *, timeout: float | timedelta | None = None) -> OidcProvider:
-        """The one that is enabled. Needs an administrator. Needs version 3.8 or newer.
+        """Gets the OIDC provider that is enabled. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if none is.
+            `NotFoundError` if no provider is enabled.
         """
         return self._client.invoke("OidcProviders.active", {}, timeout)
 
@@ -122,18 +122,18 @@ class OidcProviders(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> OidcProvider:
-        """Creates a provider. Needs an administrator. Needs version 3.8 or newer.
+        """Creates an OIDC provider. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            enabled: Whether users log in through it. Default false.
-            token_type: `JWT` (the default) or `Opaque`.
-            vendor: Who makes it: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`.
-            scopes: What it is asked for, separated by spaces. Default `openid profile email`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enabled: Whether users log in through this provider. Default: false.
+            token_type: The access token type: `JWT` (the default) or `Opaque`.
+            vendor: The provider's vendor: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`.
+            scopes: The OAuth scopes to request, separated by spaces. Default: `openid profile email`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the name is taken, or another one is enabled.
+            `StateConflictError` if the name is in use or another provider is already enabled.
         """
         return self._client.invoke("OidcProviders.create", {
             "name": name,
@@ -165,20 +165,20 @@ class OidcProviders(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> OidcProvider:
-        """Changes a provider. Needs an administrator. Needs version 3.8 or newer.
+        """Updates an OIDC provider. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            name: A new name.
-            issuer_url: The provider's address.
-            client_id: Under which name it knows MAAS.
-            client_secret: The password of that.
-            enabled: Whether users log in through it.
-            token_type: `JWT` or `Opaque`.
-            vendor: Who makes it: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
-            redirect_uri: Where it sends users after they logged in.
-            scopes: What it is asked for, separated by spaces.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the OIDC provider.
+            issuer_url: The issuer URL of the provider.
+            client_id: The OAuth client ID that MAAS is registered under.
+            client_secret: The OAuth client secret.
+            enabled: Whether users log in through this provider.
+            token_type: The access token type: `JWT` or `Opaque`.
+            vendor: The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
+            redirect_uri: The URI that the provider redirects users to after login.
+            scopes: The OAuth scopes to request, separated by spaces.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such oidc provider.
@@ -199,37 +199,38 @@ class OidcProviders(Calls):
 
     @checked
     def delete(self, provider: int | OidcProvider, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a provider. Answers whether there was one. Needs an administrator. Needs version 3.8 or newer.
+        """Deletes an OIDC provider. Returns whether it existed. Requires an administrator. Requires version 3.8 or
+        later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if it is enabled.
+            `StateConflictError` if the provider is enabled.
         """
         return self._client.invoke("OidcProviders.delete", {"provider": provider}, timeout)
 
 
 class AsyncOidcProviders(Calls):
-    """Identity providers that speak OpenID Connect."""
+    """Manages OpenID Connect (OIDC) identity providers."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[OidcProvider]:
-        """All providers.
+        """Lists all OIDC providers.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("OidcProviders.list", {}, timeout)
 
     @checked
     async def get(self, provider: int | OidcProvider, *, timeout: float | timedelta | None = None) -> OidcProvider:
-        """One provider. Needs an administrator. Needs version 3.8 or newer.
+        """Gets an OIDC provider. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such oidc provider.
@@ -238,13 +239,13 @@ class AsyncOidcProviders(Calls):
 
     @checked
     async def active(self, *, timeout: float | timedelta | None = None) -> OidcProvider:
-        """The one that is enabled. Needs an administrator. Needs version 3.8 or newer.
+        """Gets the OIDC provider that is enabled. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if none is.
+            `NotFoundError` if no provider is enabled.
         """
         return await self._client.invoke("OidcProviders.active", {}, timeout)
 
@@ -264,18 +265,18 @@ class AsyncOidcProviders(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> OidcProvider:
-        """Creates a provider. Needs an administrator. Needs version 3.8 or newer.
+        """Creates an OIDC provider. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            enabled: Whether users log in through it. Default false.
-            token_type: `JWT` (the default) or `Opaque`.
-            vendor: Who makes it: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`.
-            scopes: What it is asked for, separated by spaces. Default `openid profile email`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enabled: Whether users log in through this provider. Default: false.
+            token_type: The access token type: `JWT` (the default) or `Opaque`.
+            vendor: The provider's vendor: `Generic` (the default), `EntraID`, `Auth0` or `Keycloak`.
+            scopes: The OAuth scopes to request, separated by spaces. Default: `openid profile email`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if the name is taken, or another one is enabled.
+            `StateConflictError` if the name is in use or another provider is already enabled.
         """
         return await self._client.invoke("OidcProviders.create", {
             "name": name,
@@ -307,20 +308,20 @@ class AsyncOidcProviders(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> OidcProvider:
-        """Changes a provider. Needs an administrator. Needs version 3.8 or newer.
+        """Updates an OIDC provider. Requires an administrator. Requires version 3.8 or later.
 
         Args:
-            name: A new name.
-            issuer_url: The provider's address.
-            client_id: Under which name it knows MAAS.
-            client_secret: The password of that.
-            enabled: Whether users log in through it.
-            token_type: `JWT` or `Opaque`.
-            vendor: Who makes it: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
-            redirect_uri: Where it sends users after they logged in.
-            scopes: What it is asked for, separated by spaces.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the OIDC provider.
+            issuer_url: The issuer URL of the provider.
+            client_id: The OAuth client ID that MAAS is registered under.
+            client_secret: The OAuth client secret.
+            enabled: Whether users log in through this provider.
+            token_type: The access token type: `JWT` or `Opaque`.
+            vendor: The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
+            redirect_uri: The URI that the provider redirects users to after login.
+            scopes: The OAuth scopes to request, separated by spaces.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such oidc provider.
@@ -341,12 +342,13 @@ class AsyncOidcProviders(Calls):
 
     @checked
     async def delete(self, provider: int | OidcProvider, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a provider. Answers whether there was one. Needs an administrator. Needs version 3.8 or newer.
+        """Deletes an OIDC provider. Returns whether it existed. Requires an administrator. Requires version 3.8 or
+        later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if it is enabled.
+            `StateConflictError` if the provider is enabled.
         """
         return await self._client.invoke("OidcProviders.delete", {"provider": provider}, timeout)

@@ -12,82 +12,82 @@ from .._native import KEEP, List
 
 
 class PackageRepository(Model):
-    """Where machines get their packages."""
+    """An APT repository that deployed machines install packages from."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the package repository."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the package repository."""
         return self._get("name")
 
     @property
     def url(self) -> str:
-        """The address."""
+        """The URL of the repository."""
         return self._get("url")
 
     @property
     def distributions(self) -> list[str]:
-        """Which releases it has; empty for that of the machine."""
+        """The distributions (releases) to use. Empty means the machine's own release."""
         return self._get("distributions")
 
     @property
     def disabled_pockets(self) -> list[str]:
-        """Pockets that are left out, e.g. `updates`; of Ubuntu's own only."""
+        """The pockets to disable, such as `updates`. Ubuntu archives only."""
         return self._get("disabled_pockets")
 
     @property
     def disabled_components(self) -> list[str]:
-        """Components that are left out, e.g. `multiverse`; of Ubuntu's own only."""
+        """The components to disable, such as `multiverse`. Ubuntu archives only."""
         return self._get("disabled_components")
 
     @property
     def disable_sources(self) -> bool:
-        """Whether sources are left out."""
+        """Whether source packages (`deb-src`) are disabled."""
         return self._get("disable_sources")
 
     @property
     def components(self) -> list[str]:
-        """Its components; not of Ubuntu's own."""
+        """The components to enable. Does not apply to Ubuntu archives."""
         return self._get("components")
 
     @property
     def arches(self) -> list[str]:
-        """The architectures."""
+        """The architectures that the repository supports."""
         return self._get("arches")
 
     @property
     def key(self) -> str:
-        """The key that signs it."""
+        """The GPG public key that verifies the repository."""
         return self._get("key")
 
     @property
     def enabled(self) -> bool:
-        """Whether it is used."""
+        """Whether the package repository is enabled."""
         return self._get("enabled")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the package repository."""
         return self._get("resource_uri")
 
 
 class PackageRepositories(Calls):
-    """Where machines get their packages."""
+    """Manages the APT repositories that machines install packages from."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[PackageRepository]:
-        """All repositories.
+        """Lists all package repositories.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("PackageRepositories.list", {}, timeout)
 
@@ -98,10 +98,10 @@ class PackageRepositories(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """One repository.
+        """Gets a package repository.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such package repository.
@@ -125,19 +125,19 @@ class PackageRepositories(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """Adds a repository. Needs an administrator.
+        """Adds a repository. Requires an administrator.
 
         Args:
-            distributions: Which releases it has. Default: that of the machine.
-            disabled_pockets: Pockets that are left out.
-            disabled_components: Components that are left out.
-            disable_sources: Whether sources are left out.
-            components: Its components.
-            arches: The architectures.
-            key: The key that signs it.
-            enabled: Whether it is used. Default true.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            distributions: The distributions (releases) to use. Default: the machine's own release.
+            disabled_pockets: The pockets to disable, such as `updates`.
+            disabled_components: The components to disable, such as `multiverse`.
+            disable_sources: Whether source packages (`deb-src`) are disabled.
+            components: The components to enable, such as `main`.
+            arches: The architectures that the repository supports.
+            key: The GPG public key that verifies the repository.
+            enabled: Whether the package repository is enabled. Default: true.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("PackageRepositories.create", {
             "name": name,
@@ -171,21 +171,21 @@ class PackageRepositories(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """Changes a repository. Needs an administrator.
+        """Updates a package repository. Requires an administrator.
 
         Args:
-            name: A new name.
-            url: The address.
-            distributions: Which releases it has. `None` clears it.
-            disabled_pockets: Pockets that are left out. `None` clears it.
-            disabled_components: Components that are left out. `None` clears it.
-            disable_sources: Whether sources are left out.
-            components: Its components. `None` clears it.
-            arches: The architectures. `None` clears it.
-            key: The key that signs it. `None` clears it.
-            enabled: Whether it is used.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the package repository.
+            url: The URL of the repository.
+            distributions: The distributions (releases) to use. `None` clears it.
+            disabled_pockets: The pockets to disable, such as `updates`. `None` clears it.
+            disabled_components: The components to disable, such as `multiverse`. `None` clears it.
+            disable_sources: Whether source packages (`deb-src`) are disabled.
+            components: The components to enable, such as `main`. `None` clears it.
+            arches: The architectures that the repository supports. `None` clears it.
+            key: The GPG public key that verifies the repository. `None` clears it.
+            enabled: Whether the package repository is enabled.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such package repository.
@@ -207,10 +207,10 @@ class PackageRepositories(Calls):
 
     @checked
     def delete(self, repository: int | PackageRepository, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a repository. Answers whether there was one. Needs an administrator.
+        """Deletes a package repository. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such package repository.
@@ -219,16 +219,16 @@ class PackageRepositories(Calls):
 
 
 class AsyncPackageRepositories(Calls):
-    """Where machines get their packages."""
+    """Manages the APT repositories that machines install packages from."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[PackageRepository]:
-        """All repositories.
+        """Lists all package repositories.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("PackageRepositories.list", {}, timeout)
 
@@ -239,10 +239,10 @@ class AsyncPackageRepositories(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """One repository.
+        """Gets a package repository.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such package repository.
@@ -266,19 +266,19 @@ class AsyncPackageRepositories(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """Adds a repository. Needs an administrator.
+        """Adds a repository. Requires an administrator.
 
         Args:
-            distributions: Which releases it has. Default: that of the machine.
-            disabled_pockets: Pockets that are left out.
-            disabled_components: Components that are left out.
-            disable_sources: Whether sources are left out.
-            components: Its components.
-            arches: The architectures.
-            key: The key that signs it.
-            enabled: Whether it is used. Default true.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            distributions: The distributions (releases) to use. Default: the machine's own release.
+            disabled_pockets: The pockets to disable, such as `updates`.
+            disabled_components: The components to disable, such as `multiverse`.
+            disable_sources: Whether source packages (`deb-src`) are disabled.
+            components: The components to enable, such as `main`.
+            arches: The architectures that the repository supports.
+            key: The GPG public key that verifies the repository.
+            enabled: Whether the package repository is enabled. Default: true.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("PackageRepositories.create", {
             "name": name,
@@ -312,21 +312,21 @@ class AsyncPackageRepositories(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """Changes a repository. Needs an administrator.
+        """Updates a package repository. Requires an administrator.
 
         Args:
-            name: A new name.
-            url: The address.
-            distributions: Which releases it has. `None` clears it.
-            disabled_pockets: Pockets that are left out. `None` clears it.
-            disabled_components: Components that are left out. `None` clears it.
-            disable_sources: Whether sources are left out.
-            components: Its components. `None` clears it.
-            arches: The architectures. `None` clears it.
-            key: The key that signs it. `None` clears it.
-            enabled: Whether it is used.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the package repository.
+            url: The URL of the repository.
+            distributions: The distributions (releases) to use. `None` clears it.
+            disabled_pockets: The pockets to disable, such as `updates`. `None` clears it.
+            disabled_components: The components to disable, such as `multiverse`. `None` clears it.
+            disable_sources: Whether source packages (`deb-src`) are disabled.
+            components: The components to enable, such as `main`. `None` clears it.
+            arches: The architectures that the repository supports. `None` clears it.
+            key: The GPG public key that verifies the repository. `None` clears it.
+            enabled: Whether the package repository is enabled.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such package repository.
@@ -348,10 +348,10 @@ class AsyncPackageRepositories(Calls):
 
     @checked
     async def delete(self, repository: int | PackageRepository, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a repository. Answers whether there was one. Needs an administrator.
+        """Deletes a package repository. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such package repository.

@@ -19,67 +19,67 @@ class Partition(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the partition."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def device_id(self) -> int:
-        """The block device's number."""
+        """The ID of the block device that contains the partition."""
         return self._get("device_id")
 
     @property
     def kind(self) -> str:
-        """Always `partition`."""
+        """The device type. Always `partition`."""
         return self._get("kind")
 
     @property
     def uuid(self) -> str | None:
-        """The UUID."""
+        """The UUID of the partition."""
         return self._get("uuid")
 
     @property
     def path(self) -> str:
-        """The path under `/dev`."""
+        """The device path under `/dev`."""
         return self._get("path")
 
     @property
     def size(self) -> int:
-        """The size, in bytes."""
+        """The size of the partition, in bytes."""
         return self._get("size")
 
     @property
     def bootable(self) -> bool:
-        """Whether it carries the boot flag."""
+        """Whether the partition has the boot flag."""
         return self._get("bootable")
 
     @property
     def filesystem(self) -> maas.Filesystem | None:
-        """The filesystem on it."""
+        """The filesystem on the partition."""
         return self._get("filesystem")
 
     @property
     def used_for(self) -> str:
-        """What it is used for, in words."""
+        """A human-readable summary of what the partition is used for."""
         return self._get("used_for")
 
     @property
     def tags(self) -> list[str]:
-        """Tags."""
+        """The tags of the partition."""
         return self._get("tags")
 
     @property
     def unchanged(self) -> bool:
-        """Whether a call that changes it found it as asked, so that nothing was done."""
+        """`true` if the call that returned this partition changed nothing because it was already in the requested state."""
         return self._get("unchanged")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server; without a slash at the end."""
+        """The API path of the partition, without a trailing slash."""
         return self._get("resource_uri")
 
     @other_name
@@ -89,7 +89,7 @@ class Partition(Model):
 
 
 class Partitions(Handle):
-    """The partitions of a block device. They can be changed while the machine is Ready or Allocated."""
+    """Manages the partitions of a block device. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -97,32 +97,32 @@ class Partitions(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @property
     def device(self) -> str:
-        """The key of the `BlockDevice`."""
+        """The identifier of the `BlockDevice`."""
         return self._keys["device"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Partition]:
-        """All partitions of the device.
+        """Lists all partitions of the device.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such device.
+            `NotFoundError` if the device does not exist.
         """
         return self._client.invoke("Partitions.list", {"system_id": self.system_id, "device": self.device}, timeout)
 
     @checked
     def get(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> Partition:
-        """One partition.
+        """Gets a partition.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -143,17 +143,17 @@ class Partitions(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Adds a partition. Needs an administrator.
+        """Creates a partition. Requires an administrator.
 
         Args:
-            size: The size, in bytes. Default: all that is left of the device.
-            uuid: The UUID. Default: a new one.
-            bootable: Whether it carries the boot flag.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            size: The partition size, in bytes. Default: the remaining space on the device.
+            uuid: The UUID of the partition. Default: a generated UUID.
+            bootable: Whether the partition has the boot flag.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is not so much room.
+            `BadRequestError` if the device does not have enough free space.
         """
         return self._client.invoke("Partitions.create", {
             "system_id": self.system_id,
@@ -166,10 +166,10 @@ class Partitions(Handle):
 
     @checked
     def delete(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a partition. Answers whether there was one. Needs an administrator.
+        """Deletes a partition. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -182,10 +182,10 @@ class Partitions(Handle):
 
     @checked
     def add_tag(self, partition: int | Partition, tag: str, *, timeout: float | timedelta | None = None) -> Partition:
-        """Adds a tag. Needs an administrator.
+        """Adds a tag to a partition. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -205,10 +205,10 @@ class Partitions(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Removes a tag. Needs an administrator.
+        """Removes a tag from a partition. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -231,16 +231,16 @@ class Partitions(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Puts a filesystem on the partition. Needs the owner or an administrator.
+        """Formats a partition with a filesystem. Requires the owner or an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            label: The label.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the filesystem. Default: a generated UUID.
+            label: The filesystem label.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is a part of something.
+            `BadRequestError` if the partition belongs to another device, such as a RAID.
         """
         return self._client.invoke("Partitions.format", {
             "system_id": self.system_id,
@@ -254,10 +254,11 @@ class Partitions(Handle):
 
     @checked
     def unformat(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> Partition:
-        """Removes the filesystem. A partition without one is as asked already. Needs the owner or an administrator.
+        """Removes the filesystem from a partition. Has no effect if the partition is not formatted. Requires the owner
+        or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -277,13 +278,13 @@ class Partitions(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Mounts the filesystem at a path, perhaps with options of `mount`. Needs the owner or an administrator.
+        """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no filesystem, or something else is mounted there.
+            `BadRequestError` if there is no filesystem or the mount point is already in use.
         """
         return self._client.invoke("Partitions.mount", {
             "system_id": self.system_id,
@@ -295,10 +296,10 @@ class Partitions(Handle):
 
     @checked
     def unmount(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> Partition:
-        """Unmounts the filesystem. What is not mounted is as asked already. Needs the owner or an administrator.
+        """Unmounts the filesystem. Has no effect if it is not mounted. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -311,7 +312,7 @@ class Partitions(Handle):
 
 
 class AsyncPartitions(Handle):
-    """The partitions of a block device. They can be changed while the machine is Ready or Allocated."""
+    """Manages the partitions of a block device. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -319,23 +320,23 @@ class AsyncPartitions(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @property
     def device(self) -> str:
-        """The key of the `BlockDevice`."""
+        """The identifier of the `BlockDevice`."""
         return self._keys["device"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Partition]:
-        """All partitions of the device.
+        """Lists all partitions of the device.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such device.
+            `NotFoundError` if the device does not exist.
         """
         return await self._client.invoke("Partitions.list", {
             "system_id": self.system_id,
@@ -344,10 +345,10 @@ class AsyncPartitions(Handle):
 
     @checked
     async def get(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> Partition:
-        """One partition.
+        """Gets a partition.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -368,17 +369,17 @@ class AsyncPartitions(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Adds a partition. Needs an administrator.
+        """Creates a partition. Requires an administrator.
 
         Args:
-            size: The size, in bytes. Default: all that is left of the device.
-            uuid: The UUID. Default: a new one.
-            bootable: Whether it carries the boot flag.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            size: The partition size, in bytes. Default: the remaining space on the device.
+            uuid: The UUID of the partition. Default: a generated UUID.
+            bootable: Whether the partition has the boot flag.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is not so much room.
+            `BadRequestError` if the device does not have enough free space.
         """
         return await self._client.invoke("Partitions.create", {
             "system_id": self.system_id,
@@ -391,10 +392,10 @@ class AsyncPartitions(Handle):
 
     @checked
     async def delete(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a partition. Answers whether there was one. Needs an administrator.
+        """Deletes a partition. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -413,10 +414,10 @@ class AsyncPartitions(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Adds a tag. Needs an administrator.
+        """Adds a tag to a partition. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -436,10 +437,10 @@ class AsyncPartitions(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Removes a tag. Needs an administrator.
+        """Removes a tag from a partition. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -462,16 +463,16 @@ class AsyncPartitions(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Puts a filesystem on the partition. Needs the owner or an administrator.
+        """Formats a partition with a filesystem. Requires the owner or an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            label: The label.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the filesystem. Default: a generated UUID.
+            label: The filesystem label.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is a part of something.
+            `BadRequestError` if the partition belongs to another device, such as a RAID.
         """
         return await self._client.invoke("Partitions.format", {
             "system_id": self.system_id,
@@ -485,10 +486,11 @@ class AsyncPartitions(Handle):
 
     @checked
     async def unformat(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> Partition:
-        """Removes the filesystem. A partition without one is as asked already. Needs the owner or an administrator.
+        """Removes the filesystem from a partition. Has no effect if the partition is not formatted. Requires the owner
+        or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.
@@ -508,13 +510,13 @@ class AsyncPartitions(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> Partition:
-        """Mounts the filesystem at a path, perhaps with options of `mount`. Needs the owner or an administrator.
+        """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is no filesystem, or something else is mounted there.
+            `BadRequestError` if there is no filesystem or the mount point is already in use.
         """
         return await self._client.invoke("Partitions.mount", {
             "system_id": self.system_id,
@@ -526,10 +528,10 @@ class AsyncPartitions(Handle):
 
     @checked
     async def unmount(self, partition: int | Partition, *, timeout: float | timedelta | None = None) -> Partition:
-        """Unmounts the filesystem. What is not mounted is as asked already. Needs the owner or an administrator.
+        """Unmounts the filesystem. Has no effect if it is not mounted. Requires the owner or an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such partition.

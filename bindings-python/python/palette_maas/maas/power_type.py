@@ -8,97 +8,97 @@ from .._model import Model
 
 
 class PowerType(Model):
-    """A way in which nodes are switched, such as `ipmi` or `redfish`."""
+    """A power driver that MAAS uses to power nodes on and off, such as `ipmi` or `redfish`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the power type."""
         return self._get("name")
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A human-readable description of the power driver."""
         return self._get("description")
 
     @property
     def driver_type(self) -> str:
-        """`power` or `pod`."""
+        """The driver type: `power`, or `pod` for a VM host driver."""
         return self._get("driver_type")
 
     @property
     def fields(self) -> list[PowerTypeField]:
-        """Its parameters."""
+        """The parameters that the power driver accepts."""
         return self._get("fields")
 
     @property
     def missing_packages(self) -> list[str]:
-        """What must be installed on the rack controller."""
+        """Packages that the driver needs but that are not installed on the rack controller."""
         return self._get("missing_packages")
 
     @property
     def chassis(self) -> bool:
-        """Whether several nodes share a power controller."""
+        """Whether one BMC of this type controls several nodes."""
         return self._get("chassis")
 
     @property
     def can_probe(self) -> bool:
-        """Whether it can tell which nodes there are."""
+        """Whether the driver can discover the nodes behind a BMC."""
         return self._get("can_probe")
 
     @property
     def queryable(self) -> bool:
-        """Whether it can tell if a node is on."""
+        """Whether the driver can query a node's power state."""
         return self._get("queryable")
 
     @property
     def defaults(self) -> dict[str, Any]:
-        """What VM hosts of this type get if nothing is said."""
+        """The default settings for VM hosts of this type."""
         return self._get("defaults")
 
 
 class PowerTypeField(Model):
-    """A parameter of a power type."""
+    """A parameter of a power driver."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name, e.g. `power_address`."""
+        """The name of the parameter, such as `power_address`."""
         return self._get("name")
 
     @property
     def label(self) -> str:
-        """What it is, for people."""
+        """The human-readable label of the parameter."""
         return self._get("label")
 
     @property
     def required(self) -> bool:
-        """Whether it must be given."""
+        """Whether the parameter is required."""
         return self._get("required")
 
     @property
     def field_type(self) -> str:
-        """What it holds, e.g. `string`, `password`, `choice`."""
+        """The data type of the parameter, such as `string`, `password` or `choice`."""
         return self._get("field_type")
 
     @property
     def choices(self) -> list[list[str]]:
-        """The values to choose from, each with its label."""
+        """The allowed values, each paired with its label."""
         return self._get("choices")
 
     @property
     def default(self) -> Any:
-        """What it is if nothing is said."""
+        """The default value of the parameter."""
         return self._get("default")
 
     @property
     def scope(self) -> str:
-        """Whether it is the same for all nodes of a power controller (`bmc`) or not (`node`)."""
+        """Whether the parameter is shared by all nodes on a BMC (`bmc`) or is specific to one node (`node`)."""
         return self._get("scope")
 
     @property
     def secret(self) -> bool:
-        """Whether it is a password."""
+        """Whether the parameter is a secret, such as a password."""
         return self._get("secret")

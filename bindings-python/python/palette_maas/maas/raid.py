@@ -13,15 +13,15 @@ from .._native import List
 
 
 RaidLevel = Literal["raid-0", "raid-1", "raid-5", "raid-6", "raid-10"]
-"""How a RAID spreads its data.
+"""A RAID level.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `raid-0`: Striped: fast, and gone with one disk. At least 2.
-* `raid-1`: Mirrored. At least 2.
-* `raid-5`: One disk may fail. At least 3.
-* `raid-6`: Two disks may fail. At least 4.
-* `raid-10`: Striped over mirrors. At least 3.
+* `raid-0`: Striping without redundancy. Requires at least 2 devices.
+* `raid-1`: Mirroring. Requires at least 2 devices.
+* `raid-5`: Single parity, which tolerates one failed device. Requires at least 3 devices.
+* `raid-6`: Double parity, which tolerates two failed devices. Requires at least 4 devices.
+* `raid-10`: Striping across mirrors. Requires at least 3 devices.
 """
 
 
@@ -32,67 +32,67 @@ class Raid(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the RAID."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def uuid(self) -> str | None:
-        """The UUID."""
+        """The UUID of the RAID."""
         return self._get("uuid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the RAID."""
         return self._get("name")
 
     @property
     def level(self) -> RaidLevel:
-        """How it spreads its data."""
+        """The RAID level."""
         return self._get("level")
 
     @property
     def devices(self) -> list[maas.Partition | maas.BlockDevice]:
-        """The devices that it is made of."""
+        """The block devices and partitions that make up the RAID."""
         return self._get("devices")
 
     @property
     def spare_devices(self) -> list[maas.Partition | maas.BlockDevice]:
-        """The devices that stand by."""
+        """The spare devices of the RAID."""
         return self._get("spare_devices")
 
     @property
     def size(self) -> int:
-        """The size, in bytes."""
+        """The size of the RAID, in bytes."""
         return self._get("size")
 
     @property
     def human_size(self) -> str:
-        """The size, in words."""
+        """The size as human-readable text."""
         return self._get("human_size")
 
     @property
     def virtual_device(self) -> maas.BlockDevice | None:
-        """The block device that it makes."""
+        """The virtual block device that the RAID provides."""
         return self._get("virtual_device")
 
     @property
     def incomplete(self) -> bool | None:
-        """Whether more fields exist than are shown."""
+        """Whether MAAS returned only some of this object's fields."""
         return self._get("incomplete")
 
     @property
     def resource_uri(self) -> str | None:
-        """Its path on the server."""
+        """The API path of the RAID."""
         return self._get("resource_uri")
 
 
 class Raids(Handle):
-    """The software RAIDs of a node. They can be changed while the machine is Ready or Allocated."""
+    """Manages the software RAIDs of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -100,15 +100,15 @@ class Raids(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Raid]:
-        """All RAIDs of the node.
+        """Lists all RAIDs of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.
@@ -117,10 +117,10 @@ class Raids(Handle):
 
     @checked
     def get(self, raid: int | Raid, *, timeout: float | timedelta | None = None) -> Raid:
-        """One RAID.
+        """Gets a RAID.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.
@@ -141,21 +141,21 @@ class Raids(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Raid:
-        """Makes a RAID of devices and partitions; its `virtual_device` is then formatted and mounted like a disk. Needs
-        an administrator.
+        """Creates a RAID from block devices and partitions. You can then format and mount its `virtual_device` like a
+        disk. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a new one without.
-            uuid: The UUID. Default: a new one.
-            block_devices: The numbers of whole devices.
-            partitions: The numbers of partitions.
-            spare_devices: The numbers of devices that stand by.
-            spare_partitions: The numbers of partitions that stand by.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the RAID. Required when you create one.
+            uuid: The UUID of the RAID. Default: a generated UUID.
+            block_devices: The IDs of the block devices to include.
+            partitions: The IDs of the partitions to include.
+            spare_devices: The IDs of the block devices to use as spares.
+            spare_partitions: The IDs of the partitions to use as spares.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there are too few, or one is in use.
+            `BadRequestError` if there are too few devices or one is already in use.
         """
         return self._client.invoke("Raids.create", {
             "system_id": self.system_id,
@@ -187,21 +187,21 @@ class Raids(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Raid:
-        """Changes a RAID. Needs an administrator.
+        """Updates a RAID. Requires an administrator.
 
         Args:
-            name: A new name.
-            uuid: The UUID.
-            add_block_devices: The numbers of devices to add.
-            remove_block_devices: The numbers of devices to remove.
-            add_spare_devices: The numbers of devices to add that stand by.
-            remove_spare_devices: The numbers of devices to remove that stand by.
-            add_partitions: The numbers of partitions to add.
-            remove_partitions: The numbers of partitions to remove.
-            add_spare_partitions: The numbers of partitions to add that stand by.
-            remove_spare_partitions: The numbers of partitions to remove that stand by.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the RAID.
+            uuid: The UUID of the RAID.
+            add_block_devices: The IDs of the block devices to add.
+            remove_block_devices: The IDs of the block devices to remove.
+            add_spare_devices: The IDs of the block devices to add as spares.
+            remove_spare_devices: The IDs of the spare block devices to remove.
+            add_partitions: The IDs of the partitions to add.
+            remove_partitions: The IDs of the partitions to remove.
+            add_spare_partitions: The IDs of the partitions to add as spares.
+            remove_spare_partitions: The IDs of the spare partitions to remove.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.
@@ -224,10 +224,10 @@ class Raids(Handle):
 
     @checked
     def delete(self, raid: int | Raid, *, timeout: float | timedelta | None = None) -> bool:
-        """Takes a RAID apart. Answers whether there was one. Needs an administrator.
+        """Deletes a RAID. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.
@@ -236,7 +236,7 @@ class Raids(Handle):
 
 
 class AsyncRaids(Handle):
-    """The software RAIDs of a node. They can be changed while the machine is Ready or Allocated."""
+    """Manages the software RAIDs of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -244,15 +244,15 @@ class AsyncRaids(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Raid]:
-        """All RAIDs of the node.
+        """Lists all RAIDs of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.
@@ -261,10 +261,10 @@ class AsyncRaids(Handle):
 
     @checked
     async def get(self, raid: int | Raid, *, timeout: float | timedelta | None = None) -> Raid:
-        """One RAID.
+        """Gets a RAID.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.
@@ -285,21 +285,21 @@ class AsyncRaids(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Raid:
-        """Makes a RAID of devices and partitions; its `virtual_device` is then formatted and mounted like a disk. Needs
-        an administrator.
+        """Creates a RAID from block devices and partitions. You can then format and mount its `virtual_device` like a
+        disk. Requires an administrator.
 
         Args:
-            name: The name. MAAS refuses a new one without.
-            uuid: The UUID. Default: a new one.
-            block_devices: The numbers of whole devices.
-            partitions: The numbers of partitions.
-            spare_devices: The numbers of devices that stand by.
-            spare_partitions: The numbers of partitions that stand by.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the RAID. Required when you create one.
+            uuid: The UUID of the RAID. Default: a generated UUID.
+            block_devices: The IDs of the block devices to include.
+            partitions: The IDs of the partitions to include.
+            spare_devices: The IDs of the block devices to use as spares.
+            spare_partitions: The IDs of the partitions to use as spares.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there are too few, or one is in use.
+            `BadRequestError` if there are too few devices or one is already in use.
         """
         return await self._client.invoke("Raids.create", {
             "system_id": self.system_id,
@@ -331,21 +331,21 @@ class AsyncRaids(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Raid:
-        """Changes a RAID. Needs an administrator.
+        """Updates a RAID. Requires an administrator.
 
         Args:
-            name: A new name.
-            uuid: The UUID.
-            add_block_devices: The numbers of devices to add.
-            remove_block_devices: The numbers of devices to remove.
-            add_spare_devices: The numbers of devices to add that stand by.
-            remove_spare_devices: The numbers of devices to remove that stand by.
-            add_partitions: The numbers of partitions to add.
-            remove_partitions: The numbers of partitions to remove.
-            add_spare_partitions: The numbers of partitions to add that stand by.
-            remove_spare_partitions: The numbers of partitions to remove that stand by.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the RAID.
+            uuid: The UUID of the RAID.
+            add_block_devices: The IDs of the block devices to add.
+            remove_block_devices: The IDs of the block devices to remove.
+            add_spare_devices: The IDs of the block devices to add as spares.
+            remove_spare_devices: The IDs of the spare block devices to remove.
+            add_partitions: The IDs of the partitions to add.
+            remove_partitions: The IDs of the partitions to remove.
+            add_spare_partitions: The IDs of the partitions to add as spares.
+            remove_spare_partitions: The IDs of the spare partitions to remove.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.
@@ -368,10 +368,10 @@ class AsyncRaids(Handle):
 
     @checked
     async def delete(self, raid: int | Raid, *, timeout: float | timedelta | None = None) -> bool:
-        """Takes a RAID apart. Answers whether there was one. Needs an administrator.
+        """Deletes a RAID. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such raid.

@@ -7,36 +7,36 @@ from .._model import Model
 
 
 class Reference(Model):
-    """A partial object that stands for a whole one."""
+    """A reference to another MAAS object, containing only its identifying fields."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int | None:
-        """The number, if the object is known by one."""
+        """The ID of the object, if it has a numeric ID."""
         return self._get("id")
 
     @property
     def system_id(self) -> str | None:
-        """The system id, if the object is a node."""
+        """The system ID, if the object is a node."""
         return self._get("system_id")
 
     @property
     def name(self) -> str | None:
-        """The name."""
+        """The name of the referenced object."""
         return self._get("name")
 
     @property
     def hostname(self) -> str | None:
-        """The name without domain, if the object is a node."""
+        """The hostname without the domain, if the object is a node."""
         return self._get("hostname")
 
     @property
     def resource_uri(self) -> str | None:
-        """Its path on the server."""
+        """The API path of the referenced object."""
         return self._get("resource_uri")
 
     @property
     def incomplete(self) -> bool | None:
-        """Whether more fields exist than are shown."""
+        """Whether MAAS returned only some of this object's fields."""
         return self._get("incomplete")

@@ -13,61 +13,61 @@ from .._native import KEEP, List
 
 
 class ReservedIp(Model):
-    """An address that MAAS's DHCP gives to one card only."""
+    """A reserved IP: a static DHCP lease for one MAC address."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the IP reservation."""
         return self._get("id")
 
     @property
     def ip(self) -> str:
-        """The address."""
+        """The IP address."""
         return self._get("ip")
 
     @property
     def mac_address(self) -> str | None:
-        """The card's MAC address."""
+        """The MAC address that the IP address is reserved for."""
         return self._get("mac_address")
 
     @property
     def subnet(self) -> maas.Subnet | None:
-        """The subnet."""
+        """The subnet that contains the IP reservation."""
         return self._get("subnet")
 
     @property
     def comment(self) -> str:
-        """Free text."""
+        """A comment on the IP reservation."""
         return self._get("comment")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the IP reservation."""
         return self._get("resource_uri")
 
 
 class ReservedIps(Calls):
-    """Addresses that always go to the same card."""
+    """Manages reserved IPs (static DHCP leases for a MAC address)."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[ReservedIp]:
-        """All reservations. Needs version 3.6 or newer.
+        """Lists all IP reservations. Requires version 3.6 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ReservedIps.list", {}, timeout)
 
     @checked
     def get(self, reserved_ip: int | ReservedIp, *, timeout: float | timedelta | None = None) -> ReservedIp:
-        """One reservation. Needs version 3.6 or newer.
+        """Gets an IP reservation. Requires version 3.6 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such reserved ip.
@@ -85,16 +85,16 @@ class ReservedIps(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ReservedIp:
-        """Reserves an address for the card with this MAC address. Needs an administrator. Needs version 3.6 or newer.
+        """Reserves an IP address for a MAC address. Requires an administrator. Requires version 3.6 or later.
 
         Args:
-            subnet: The number of the subnet. Default: the one that has the address.
-            comment: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The ID of the subnet. Default: the subnet that contains the address.
+            comment: A comment on the IP reservation.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the address or the card has one already, or no subnet has the address.
+            `BadRequestError` if the IP or MAC address already has a reservation, or no subnet contains the IP address.
         """
         return self._client.invoke("ReservedIps.create", {
             "ip": ip,
@@ -113,12 +113,12 @@ class ReservedIps(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ReservedIp:
-        """Changes a reservation. Needs an administrator. Needs version 3.6 or newer.
+        """Updates an IP reservation. Requires an administrator. Requires version 3.6 or later.
 
         Args:
-            comment: Free text. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            comment: A comment on the IP reservation. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such reserved ip.
@@ -131,10 +131,11 @@ class ReservedIps(Calls):
 
     @checked
     def delete(self, reserved_ip: int | ReservedIp, *, timeout: float | timedelta | None = None) -> bool:
-        """Ends a reservation. Answers whether there was one. Needs an administrator. Needs version 3.6 or newer.
+        """Deletes an IP reservation. Returns whether it existed. Requires an administrator. Requires version 3.6 or
+        later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such reserved ip.
@@ -143,25 +144,25 @@ class ReservedIps(Calls):
 
 
 class AsyncReservedIps(Calls):
-    """Addresses that always go to the same card."""
+    """Manages reserved IPs (static DHCP leases for a MAC address)."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[ReservedIp]:
-        """All reservations. Needs version 3.6 or newer.
+        """Lists all IP reservations. Requires version 3.6 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ReservedIps.list", {}, timeout)
 
     @checked
     async def get(self, reserved_ip: int | ReservedIp, *, timeout: float | timedelta | None = None) -> ReservedIp:
-        """One reservation. Needs version 3.6 or newer.
+        """Gets an IP reservation. Requires version 3.6 or later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such reserved ip.
@@ -179,16 +180,16 @@ class AsyncReservedIps(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ReservedIp:
-        """Reserves an address for the card with this MAC address. Needs an administrator. Needs version 3.6 or newer.
+        """Reserves an IP address for a MAC address. Requires an administrator. Requires version 3.6 or later.
 
         Args:
-            subnet: The number of the subnet. Default: the one that has the address.
-            comment: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            subnet: The ID of the subnet. Default: the subnet that contains the address.
+            comment: A comment on the IP reservation.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the address or the card has one already, or no subnet has the address.
+            `BadRequestError` if the IP or MAC address already has a reservation, or no subnet contains the IP address.
         """
         return await self._client.invoke("ReservedIps.create", {
             "ip": ip,
@@ -207,12 +208,12 @@ class AsyncReservedIps(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ReservedIp:
-        """Changes a reservation. Needs an administrator. Needs version 3.6 or newer.
+        """Updates an IP reservation. Requires an administrator. Requires version 3.6 or later.
 
         Args:
-            comment: Free text. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            comment: A comment on the IP reservation. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such reserved ip.
@@ -225,10 +226,11 @@ class AsyncReservedIps(Calls):
 
     @checked
     async def delete(self, reserved_ip: int | ReservedIp, *, timeout: float | timedelta | None = None) -> bool:
-        """Ends a reservation. Answers whether there was one. Needs an administrator. Needs version 3.6 or newer.
+        """Deletes an IP reservation. Returns whether it existed. Requires an administrator. Requires version 3.6 or
+        later.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such reserved ip.

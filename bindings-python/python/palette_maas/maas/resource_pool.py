@@ -12,42 +12,42 @@ from .._native import KEEP, List
 
 
 class ResourcePool(Model):
-    """A resource pool: machines set aside for a purpose. Each machine is in exactly one."""
+    """A resource pool: a group of machines set aside for a purpose. Each machine belongs to exactly one resource pool."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number. The default pool has 0."""
+        """The ID of the resource pool. The default pool has ID 0."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The unique name."""
+        """The unique name of the resource pool."""
         return self._get("name")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the resource pool."""
         return self._get("description")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the resource pool."""
         return self._get("resource_uri")
 
 
 class ResourcePools(Calls):
-    """Resource pools."""
+    """Manages resource pools."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[ResourcePool]:
-        """All resource pools that the user may see.
+        """Lists the resource pools that are visible to you.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ResourcePools.list", {}, timeout)
 
@@ -59,13 +59,13 @@ class ResourcePools(Calls):
 
     @renamed(id="pool")
     def get(self, pool: int | str | ResourcePool, *, timeout: float | timedelta | None = None) -> ResourcePool:
-        """The resource pool of this number or name; 0 is the default pool. A name is looked up in the list.
+        """Gets a resource pool by ID or name. ID 0 is the default pool. A lookup by name lists all pools.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that the user may see.
+            `NotFoundError` if you cannot see such a resource pool.
         """
         return self._client.invoke("ResourcePools.get", {"pool": pool}, timeout)
 
@@ -78,15 +78,15 @@ class ResourcePools(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ResourcePool:
-        """Creates a resource pool. Needs an administrator.
+        """Creates a resource pool. Requires an administrator.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the resource pool.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken.
+            `AlreadyExistsError` if the name is in use.
         """
         return self._client.invoke("ResourcePools.create", {
             "name": name,
@@ -126,16 +126,16 @@ class ResourcePools(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ResourcePool:
-        """Changes a resource pool. Needs an administrator.
+        """Updates a resource pool. Requires an administrator.
 
         Args:
-            name: A new name.
-            description: Free text. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the resource pool.
+            description: A description of the resource pool. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none of this number.
+            `NotFoundError` if the resource pool does not exist.
         """
         return self._client.invoke("ResourcePools.update", {
             "pool": pool,
@@ -152,28 +152,28 @@ class ResourcePools(Calls):
 
     @renamed(id="pool")
     def delete(self, pool: int | ResourcePool, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a resource pool. Answers whether there was one. Needs an administrator.
+        """Deletes a resource pool. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` for the default pool and for one that has machines.
+            `BadRequestError` if the pool is the default pool or still contains machines.
         """
         return self._client.invoke("ResourcePools.delete", {"pool": pool}, timeout)
 
 
 class AsyncResourcePools(Calls):
-    """Resource pools."""
+    """Manages resource pools."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[ResourcePool]:
-        """All resource pools that the user may see.
+        """Lists the resource pools that are visible to you.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ResourcePools.list", {}, timeout)
 
@@ -185,13 +185,13 @@ class AsyncResourcePools(Calls):
 
     @renamed(id="pool")
     async def get(self, pool: int | str | ResourcePool, *, timeout: float | timedelta | None = None) -> ResourcePool:
-        """The resource pool of this number or name; 0 is the default pool. A name is looked up in the list.
+        """Gets a resource pool by ID or name. ID 0 is the default pool. A lookup by name lists all pools.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that the user may see.
+            `NotFoundError` if you cannot see such a resource pool.
         """
         return await self._client.invoke("ResourcePools.get", {"pool": pool}, timeout)
 
@@ -204,15 +204,15 @@ class AsyncResourcePools(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ResourcePool:
-        """Creates a resource pool. Needs an administrator.
+        """Creates a resource pool. Requires an administrator.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the resource pool.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken.
+            `AlreadyExistsError` if the name is in use.
         """
         return await self._client.invoke("ResourcePools.create", {
             "name": name,
@@ -252,16 +252,16 @@ class AsyncResourcePools(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ResourcePool:
-        """Changes a resource pool. Needs an administrator.
+        """Updates a resource pool. Requires an administrator.
 
         Args:
-            name: A new name.
-            description: Free text. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the resource pool.
+            description: A description of the resource pool. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none of this number.
+            `NotFoundError` if the resource pool does not exist.
         """
         return await self._client.invoke("ResourcePools.update", {
             "pool": pool,
@@ -278,12 +278,12 @@ class AsyncResourcePools(Calls):
 
     @renamed(id="pool")
     async def delete(self, pool: int | ResourcePool, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a resource pool. Answers whether there was one. Needs an administrator.
+        """Deletes a resource pool. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` for the default pool and for one that has machines.
+            `BadRequestError` if the pool is the default pool or still contains machines.
         """
         return await self._client.invoke("ResourcePools.delete", {"pool": pool}, timeout)

@@ -13,16 +13,16 @@ from .._native import ANY, List
 
 
 HardwareType = Literal["Node", "CPU", "Memory", "Storage", "Network", "GPU"]
-"""What hardware something is about.
+"""The hardware category of a script or device.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Node`: The whole node.
-* `CPU`: Processors.
-* `Memory`: Memory.
-* `Storage`: Disks.
-* `Network`: Network cards.
-* `GPU`: Graphics cards.
+* `Node`: The node as a whole.
+* `CPU`: CPU hardware.
+* `Memory`: Memory (RAM) hardware.
+* `Storage`: Storage hardware, such as disks.
+* `Network`: Network hardware, such as NICs.
+* `GPU`: GPU hardware.
 """
 
 HardwareTypeName = Literal[
@@ -39,17 +39,17 @@ HardwareTypeName = Literal[
     "node",
     "storage",
 ]
-"""What calls take for a `HardwareType`: what people see, or the server's own name."""
+"""A `HardwareType` as an argument: either its display name or its name in the API."""
 
 
 ScriptParallel = Literal["Disabled", "Run along other instances of this script", "Run along any other script."]
-"""What may run beside a script.
+"""Whether a script can run in parallel with other scripts.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Disabled`: Nothing.
-* `Run along other instances of this script`: The same script for other hardware.
-* `Run along any other script.`: Any script.
+* `Disabled`: The script runs alone.
+* `Run along other instances of this script`: The script can run in parallel with instances of itself for other devices.
+* `Run along any other script.`: The script can run in parallel with any other script.
 """
 
 ScriptParallelName = Literal[
@@ -60,18 +60,18 @@ ScriptParallelName = Literal[
     "disabled",
     "instance",
 ]
-"""What calls take for a `ScriptParallel`: what people see, or the server's own name."""
+"""A `ScriptParallel` as an argument: either its display name or its name in the API."""
 
 
 ScriptType = Literal["Commissioning script", "Testing script", "Release script", "Deployment script"]
-"""When a script runs.
+"""The phase in which a script runs.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Commissioning script`: While a machine is commissioned.
-* `Testing script`: While hardware is tested.
-* `Release script`: Before a machine is released (MAAS 3.5 or newer).
-* `Deployment script`: While a machine is deployed (MAAS 3.8 or newer).
+* `Commissioning script`: Runs during commissioning.
+* `Testing script`: Runs during hardware testing.
+* `Release script`: Runs before a machine is released (MAAS 3.5 or newer).
+* `Deployment script`: Runs during deployment (MAAS 3.8 or newer).
 """
 
 ScriptTypeName = Literal[
@@ -84,153 +84,153 @@ ScriptTypeName = Literal[
     "release",
     "testing",
 ]
-"""What calls take for a `ScriptType`: what people see, or the server's own name."""
+"""A `ScriptType` as an argument: either its display name or its name in the API."""
 
 
 class CommissioningScript(Model):
-    """A commissioning script as it was shown before MAAS 2.3."""
+    """A commissioning script in the legacy format used before MAAS 2.3."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the commissioning script."""
         return self._get("name")
 
     @property
     def content(self) -> str:
-        """The text, in base64."""
+        """The script content, base64-encoded."""
         return self._get("content")
 
     @property
     def deprecated(self) -> str:
-        """What to use instead."""
+        """A deprecation notice that names the API to use instead."""
         return self._get("deprecated")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server; without a slash at the end."""
+        """The API path of the commissioning script, without a trailing slash."""
         return self._get("resource_uri")
 
 
 class Script(Model):
-    """A script that runs on machines."""
+    """A script that MAAS runs on machines, for example during commissioning or testing."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the script."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The unique name."""
+        """The unique name of the script."""
         return self._get("name")
 
     @property
     def title(self) -> str:
-        """The title."""
+        """The display title of the script."""
         return self._get("title")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the script."""
         return self._get("description")
 
     @property
     def kind(self) -> ScriptType:
-        """When it runs."""
+        """The phase in which the script runs."""
         return self._get("kind")
 
     @property
     def type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `kind`."""
         return self._get("type_name")
 
     @property
     def hardware_type(self) -> HardwareType:
-        """What hardware it is for."""
+        """The hardware category that the script applies to."""
         return self._get("hardware_type")
 
     @property
     def hardware_type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `hardware_type`."""
         return self._get("hardware_type_name")
 
     @property
     def tags(self) -> list[str]:
-        """Tags, by which it can be chosen."""
+        """Tags that can be used to select the script."""
         return self._get("tags")
 
     @property
     def parallel(self) -> ScriptParallel:
-        """What may run beside it."""
+        """Whether the script can run in parallel with other scripts."""
         return self._get("parallel")
 
     @property
     def parallel_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `parallel`."""
         return self._get("parallel_name")
 
     @property
     def results(self) -> Any:
-        """What it tells beside its output, by name."""
+        """The definitions of the results that the script reports, keyed by name."""
         return self._get("results")
 
     @property
     def parameters(self) -> dict[str, Any]:
-        """What it takes, by name."""
+        """The parameters that the script accepts, keyed by name."""
         return self._get("parameters")
 
     @property
     def packages(self) -> dict[str, Any]:
-        """What is installed before it runs, by kind."""
+        """The packages to install before the script runs, keyed by package source."""
         return self._get("packages")
 
     @property
     def timeout(self) -> str:
-        """The longest time it may take, as `H:MM:SS`."""
+        """The script's time limit, as `H:MM:SS`."""
         return self._get("timeout")
 
     @property
     def destructive(self) -> bool:
-        """Whether it destroys data."""
+        """Whether the script destroys data."""
         return self._get("destructive")
 
     @property
     def default(self) -> bool:
-        """Whether it comes with MAAS."""
+        """Whether the script is built into MAAS."""
         return self._get("default")
 
     @property
     def for_hardware(self) -> list[str]:
-        """The hardware that it is for, as modalias or PCI or USB numbers."""
+        """The hardware that the script applies to, as modalias strings or PCI or USB IDs."""
         return self._get("for_hardware")
 
     @property
     def may_reboot(self) -> bool:
-        """Whether it may restart the machine."""
+        """Whether the script may reboot the machine."""
         return self._get("may_reboot")
 
     @property
     def recommission(self) -> bool:
-        """Whether commissioning begins again after it."""
+        """Whether commissioning runs again after the script."""
         return self._get("recommission")
 
     @property
     def apply_configured_networking(self) -> bool:
-        """Whether it runs with the network as configured."""
+        """Whether the machine's network configuration is applied before the script runs."""
         return self._get("apply_configured_networking")
 
     @property
     def history(self) -> list[ScriptRevision]:
-        """Its texts, the newest first."""
+        """The revisions of the script, newest first."""
         return self._get("history")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server; without a slash at the end."""
+        """The API path of the script, without a trailing slash."""
         return self._get("resource_uri")
 
     @other_name
@@ -240,51 +240,51 @@ class Script(Model):
 
 
 class ScriptRevision(Model):
-    """An earlier text of a script."""
+    """A revision of a script's content."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the revision."""
         return self._get("id")
 
     @property
     def comment(self) -> str | None:
-        """What was said of it."""
+        """The comment on this revision."""
         return self._get("comment")
 
     @property
     def created(self) -> datetime | None:
-        """When it came."""
+        """When the revision was created."""
         return self._get("created")
 
     @property
     def data(self) -> str | None:
-        """The text in base64, if it was asked for."""
+        """The base64-encoded script content, if requested."""
         return self._get("data")
 
 
 class CommissioningScripts(Calls):
-    """Commissioning scripts as before MAAS 2.3; `Scripts` has replaced them."""
+    """Manages commissioning scripts through the legacy API from before MAAS 2.3. Use `Scripts` instead."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[str]:
-        """The names of all commissioning scripts. Needs an administrator.
+        """Lists the names of all commissioning scripts. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("CommissioningScripts.list", {}, timeout)
 
     @checked
     def get(self, script: str | CommissioningScript | Script, *, timeout: float | timedelta | None = None) -> bytes:
-        """The text of a script. Needs an administrator.
+        """Gets the content of a commissioning script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such commissioning script.
@@ -299,10 +299,10 @@ class CommissioningScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> CommissioningScript:
-        """Creates a script. Needs an administrator.
+        """Creates a commissioning script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("CommissioningScripts.create", {"name": name, "content": content}, timeout)
 
@@ -314,10 +314,10 @@ class CommissioningScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes the text of a script. Needs an administrator.
+        """Replaces the content of a commissioning script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such commissioning script.
@@ -326,10 +326,10 @@ class CommissioningScripts(Calls):
 
     @checked
     def delete(self, script: str | CommissioningScript | Script, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a script. Answers whether there was one. Needs an administrator.
+        """Deletes a commissioning script. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such commissioning script.
@@ -338,16 +338,16 @@ class CommissioningScripts(Calls):
 
 
 class AsyncCommissioningScripts(Calls):
-    """Commissioning scripts as before MAAS 2.3; `Scripts` has replaced them."""
+    """Manages commissioning scripts through the legacy API from before MAAS 2.3. Use `Scripts` instead."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[str]:
-        """The names of all commissioning scripts. Needs an administrator.
+        """Lists the names of all commissioning scripts. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("CommissioningScripts.list", {}, timeout)
 
@@ -358,10 +358,10 @@ class AsyncCommissioningScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """The text of a script. Needs an administrator.
+        """Gets the content of a commissioning script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such commissioning script.
@@ -376,10 +376,10 @@ class AsyncCommissioningScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> CommissioningScript:
-        """Creates a script. Needs an administrator.
+        """Creates a commissioning script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("CommissioningScripts.create", {"name": name, "content": content}, timeout)
 
@@ -391,10 +391,10 @@ class AsyncCommissioningScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes the text of a script. Needs an administrator.
+        """Replaces the content of a commissioning script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such commissioning script.
@@ -408,10 +408,10 @@ class AsyncCommissioningScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a script. Answers whether there was one. Needs an administrator.
+        """Deletes a commissioning script. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such commissioning script.
@@ -420,7 +420,7 @@ class AsyncCommissioningScripts(Calls):
 
 
 class Scripts(Calls):
-    """Scripts that run while machines are commissioned, tested or released."""
+    """Manages the scripts that run during commissioning, testing and release."""
 
     __slots__ = ()
 
@@ -435,15 +435,15 @@ class Scripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Script]:
-        """The scripts that the filter lets through.
+        """Lists the scripts that match the filter.
 
         Args:
-            kind: When they run.
-            hardware_type: What hardware they are for.
-            include_script: Whether to add their texts.
-            filters: Names and tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only scripts that run in this phase.
+            hardware_type: Only scripts for this hardware category.
+            include_script: Whether to include the script content.
+            filters: Only scripts with these names or tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Scripts.list", {
             "kind": kind,
@@ -461,10 +461,10 @@ class Scripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """One script, perhaps with the texts of its history.
+        """Gets a script. Set `include_script` to include the content of its revisions.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -493,27 +493,27 @@ class Scripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Creates a script with this text. Needs an administrator.
+        """Creates a script with the given content. Requires an administrator.
 
         Args:
-            title: The title.
-            description: Free text.
-            tags: Tags, by which it can be chosen.
-            kind: When it runs.
-            hardware_type: What hardware it is for.
-            parallel: What may run beside it.
-            time_limit: The longest time it may take, in seconds.
-            destructive: Whether it destroys data.
-            comment: What to say of this text.
-            for_hardware: The hardware that it is for, as modalias or PCI or USB numbers.
-            may_reboot: Whether it may restart the machine.
-            recommission: Whether commissioning begins again after it.
-            apply_configured_networking: Whether it runs with the network as configured.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            title: The display title of the script.
+            description: A description of the script.
+            tags: Tags that can be used to select the script.
+            kind: The phase in which the script runs.
+            hardware_type: The hardware category that the script applies to.
+            parallel: Whether the script can run in parallel with other scripts.
+            time_limit: The script's time limit, in seconds.
+            destructive: Whether the script destroys data.
+            comment: A comment on this revision of the script.
+            for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
+            may_reboot: Whether the script may reboot the machine.
+            recommission: Whether commissioning runs again after the script.
+            apply_configured_networking: Whether the machine's network configuration is applied before the script runs.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the name is taken, or the text is no script.
+            `BadRequestError` if the name is in use or the content is not a valid script.
         """
         return self._client.invoke("Scripts.create", {
             "name": name,
@@ -556,25 +556,25 @@ class Scripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Changes a script. Needs an administrator.
+        """Updates a script. Requires an administrator.
 
         Args:
-            script: A new text; the old one stays in its history.
-            title: The title.
-            description: Free text.
-            tags: Tags, by which it can be chosen.
-            kind: When it runs.
-            hardware_type: What hardware it is for.
-            parallel: What may run beside it.
-            time_limit: The longest time it may take, in seconds.
-            destructive: Whether it destroys data.
-            comment: What to say of the new text.
-            for_hardware: The hardware that it is for, as modalias or PCI or USB numbers.
-            may_reboot: Whether it may restart the machine.
-            recommission: Whether commissioning begins again after it.
-            apply_configured_networking: Whether it runs with the network as configured.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            script: The new content. The previous content stays in the revision history.
+            title: The display title of the script.
+            description: A description of the script.
+            tags: Tags that can be used to select the script.
+            kind: The phase in which the script runs.
+            hardware_type: The hardware category that the script applies to.
+            parallel: Whether the script can run in parallel with other scripts.
+            time_limit: The script's time limit, in seconds.
+            destructive: Whether the script destroys data.
+            comment: A comment on the new revision of the script.
+            for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
+            may_reboot: Whether the script may reboot the machine.
+            recommission: Whether commissioning runs again after the script.
+            apply_configured_networking: Whether the machine's network configuration is applied before the script runs.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -600,13 +600,13 @@ class Scripts(Calls):
 
     @checked
     def delete(self, script: str | CommissioningScript | Script, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a script. Answers whether there was one. Needs an administrator.
+        """Deletes a script. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it comes with MAAS.
+            `BadRequestError` if the script is built into MAAS.
         """
         return self._client.invoke("Scripts.delete", {"script": script}, timeout)
 
@@ -618,10 +618,10 @@ class Scripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """The text of a script, or that of a revision.
+        """Downloads the content of a script or of one of its revisions.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -636,11 +636,11 @@ class Scripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Goes back to an earlier text: to the revision of this number, or so many steps (`-1`). Needs an
-        administrator.
+        """Reverts a script to an earlier revision. `to` is a revision ID, or a negative number of steps such as `-1`.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -655,10 +655,10 @@ class Scripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Adds a tag. Needs an administrator.
+        """Adds a tag to a script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -673,10 +673,10 @@ class Scripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Removes a tag. Needs an administrator.
+        """Removes a tag from a script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -685,7 +685,7 @@ class Scripts(Calls):
 
 
 class AsyncScripts(Calls):
-    """Scripts that run while machines are commissioned, tested or released."""
+    """Manages the scripts that run during commissioning, testing and release."""
 
     __slots__ = ()
 
@@ -700,15 +700,15 @@ class AsyncScripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[Script]:
-        """The scripts that the filter lets through.
+        """Lists the scripts that match the filter.
 
         Args:
-            kind: When they run.
-            hardware_type: What hardware they are for.
-            include_script: Whether to add their texts.
-            filters: Names and tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only scripts that run in this phase.
+            hardware_type: Only scripts for this hardware category.
+            include_script: Whether to include the script content.
+            filters: Only scripts with these names or tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Scripts.list", {
             "kind": kind,
@@ -726,10 +726,10 @@ class AsyncScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """One script, perhaps with the texts of its history.
+        """Gets a script. Set `include_script` to include the content of its revisions.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -758,27 +758,27 @@ class AsyncScripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Creates a script with this text. Needs an administrator.
+        """Creates a script with the given content. Requires an administrator.
 
         Args:
-            title: The title.
-            description: Free text.
-            tags: Tags, by which it can be chosen.
-            kind: When it runs.
-            hardware_type: What hardware it is for.
-            parallel: What may run beside it.
-            time_limit: The longest time it may take, in seconds.
-            destructive: Whether it destroys data.
-            comment: What to say of this text.
-            for_hardware: The hardware that it is for, as modalias or PCI or USB numbers.
-            may_reboot: Whether it may restart the machine.
-            recommission: Whether commissioning begins again after it.
-            apply_configured_networking: Whether it runs with the network as configured.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            title: The display title of the script.
+            description: A description of the script.
+            tags: Tags that can be used to select the script.
+            kind: The phase in which the script runs.
+            hardware_type: The hardware category that the script applies to.
+            parallel: Whether the script can run in parallel with other scripts.
+            time_limit: The script's time limit, in seconds.
+            destructive: Whether the script destroys data.
+            comment: A comment on this revision of the script.
+            for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
+            may_reboot: Whether the script may reboot the machine.
+            recommission: Whether commissioning runs again after the script.
+            apply_configured_networking: Whether the machine's network configuration is applied before the script runs.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the name is taken, or the text is no script.
+            `BadRequestError` if the name is in use or the content is not a valid script.
         """
         return await self._client.invoke("Scripts.create", {
             "name": name,
@@ -821,25 +821,25 @@ class AsyncScripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Changes a script. Needs an administrator.
+        """Updates a script. Requires an administrator.
 
         Args:
-            script: A new text; the old one stays in its history.
-            title: The title.
-            description: Free text.
-            tags: Tags, by which it can be chosen.
-            kind: When it runs.
-            hardware_type: What hardware it is for.
-            parallel: What may run beside it.
-            time_limit: The longest time it may take, in seconds.
-            destructive: Whether it destroys data.
-            comment: What to say of the new text.
-            for_hardware: The hardware that it is for, as modalias or PCI or USB numbers.
-            may_reboot: Whether it may restart the machine.
-            recommission: Whether commissioning begins again after it.
-            apply_configured_networking: Whether it runs with the network as configured.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            script: The new content. The previous content stays in the revision history.
+            title: The display title of the script.
+            description: A description of the script.
+            tags: Tags that can be used to select the script.
+            kind: The phase in which the script runs.
+            hardware_type: The hardware category that the script applies to.
+            parallel: Whether the script can run in parallel with other scripts.
+            time_limit: The script's time limit, in seconds.
+            destructive: Whether the script destroys data.
+            comment: A comment on the new revision of the script.
+            for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
+            may_reboot: Whether the script may reboot the machine.
+            recommission: Whether commissioning runs again after the script.
+            apply_configured_networking: Whether the machine's network configuration is applied before the script runs.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -870,13 +870,13 @@ class AsyncScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a script. Answers whether there was one. Needs an administrator.
+        """Deletes a script. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it comes with MAAS.
+            `BadRequestError` if the script is built into MAAS.
         """
         return await self._client.invoke("Scripts.delete", {"script": script}, timeout)
 
@@ -888,10 +888,10 @@ class AsyncScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """The text of a script, or that of a revision.
+        """Downloads the content of a script or of one of its revisions.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -906,11 +906,11 @@ class AsyncScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Goes back to an earlier text: to the revision of this number, or so many steps (`-1`). Needs an
-        administrator.
+        """Reverts a script to an earlier revision. `to` is a revision ID, or a negative number of steps such as `-1`.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -925,10 +925,10 @@ class AsyncScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Adds a tag. Needs an administrator.
+        """Adds a tag to a script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.
@@ -943,10 +943,10 @@ class AsyncScripts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Removes a tag. Needs an administrator.
+        """Removes a tag from a script. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script.

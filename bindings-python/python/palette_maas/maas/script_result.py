@@ -13,15 +13,15 @@ from .._native import ANY, List
 
 
 ResultType = Literal["Commissioning", "Installation", "Testing", "Release", "Deployment"]
-"""What a set of scripts was run for.
+"""The phase that a set of script results belongs to.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Commissioning`: Commissioning.
-* `Installation`: Installation of an operating system.
-* `Testing`: Hardware tests.
-* `Release`: Release.
-* `Deployment`: Deployment (MAAS 3.8 or newer).
+* `Commissioning`: Results of commissioning.
+* `Installation`: Results of installing the operating system.
+* `Testing`: Results of hardware tests.
+* `Release`: Results of release scripts.
+* `Deployment`: Results of deployment scripts (MAAS 3.8 or newer).
 """
 
 ResultTypeName = Literal[
@@ -36,17 +36,17 @@ ResultTypeName = Literal[
     "release",
     "testing",
 ]
-"""What calls take for a `ResultType`: what people see, or the server's own name."""
+"""A `ResultType` as an argument: either its display name or its name in the API."""
 
 
 class NodeResult(Model):
-    """The result of a script, as it was shown before MAAS 2.3."""
+    """A script result in the legacy format used before MAAS 2.3."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the result."""
         return self._get("id")
 
     @property
@@ -56,37 +56,37 @@ class NodeResult(Model):
 
     @property
     def script_result(self) -> int:
-        """The exit status."""
+        """The exit status of the script."""
         return self._get("script_result")
 
     @property
     def result_type(self) -> int:
-        """0 for commissioning, 1 for installation, 2 for tests."""
+        """The phase that the script ran in: 0 for commissioning, 1 for installation, 2 for testing."""
         return self._get("result_type")
 
     @property
     def node(self) -> maas.Reference | None:
-        """The node."""
+        """The node that the script ran on."""
         return self._get("node")
 
     @property
     def data(self) -> str:
-        """What it wrote, in base64."""
+        """The script's output, base64-encoded."""
         return self._get("data")
 
     @property
     def created(self) -> datetime | None:
-        """When it came."""
+        """When the result was created."""
         return self._get("created")
 
     @property
     def updated(self) -> datetime | None:
-        """When it last changed."""
+        """When the result was last modified."""
         return self._get("updated")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the result."""
         return self._get("resource_uri")
 
 
@@ -97,7 +97,7 @@ class ScriptResult(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the script result."""
         return self._get("id")
 
     @property
@@ -107,97 +107,97 @@ class ScriptResult(Model):
 
     @property
     def status(self) -> maas.ScriptStatus:
-        """How it ended."""
+        """The status of the script run."""
         return self._get("status")
 
     @property
     def status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `status`."""
         return self._get("status_name")
 
     @property
     def exit_status(self) -> int | None:
-        """The exit status."""
+        """The exit status of the script."""
         return self._get("exit_status")
 
     @property
     def created(self) -> datetime | None:
-        """When it was made."""
+        """When the result was created."""
         return self._get("created")
 
     @property
     def updated(self) -> datetime | None:
-        """When it last changed."""
+        """When the script result was last modified."""
         return self._get("updated")
 
     @property
     def started(self) -> datetime | None:
-        """When it began."""
+        """When the script started."""
         return self._get("started")
 
     @property
     def ended(self) -> datetime | None:
-        """When it ended."""
+        """When the script finished."""
         return self._get("ended")
 
     @property
     def runtime(self) -> str:
-        """How long it took, as `H:MM:SS`."""
+        """The run time, as `H:MM:SS`."""
         return self._get("runtime")
 
     @property
     def estimated_runtime(self) -> str:
-        """How long such a run takes as a rule, as `H:MM:SS`."""
+        """The estimated run time, as `H:MM:SS`."""
         return self._get("estimated_runtime")
 
     @property
     def starttime(self) -> float | None:
-        """When it began, in seconds since 1970."""
+        """When the script started, as a Unix timestamp in seconds."""
         return self._get("starttime")
 
     @property
     def endtime(self) -> float | None:
-        """When it ended, in seconds since 1970."""
+        """When the script finished, as a Unix timestamp in seconds."""
         return self._get("endtime")
 
     @property
     def parameters(self) -> dict[str, Any]:
-        """What it was given, by name."""
+        """The parameters that the script ran with, keyed by name."""
         return self._get("parameters")
 
     @property
     def script_id(self) -> int | None:
-        """The script's number."""
+        """The ID of the script."""
         return self._get("script_id")
 
     @property
     def script_revision_id(self) -> int | None:
-        """The number of the script's revision."""
+        """The ID of the script revision that ran."""
         return self._get("script_revision_id")
 
     @property
     def suppressed(self) -> bool:
-        """Whether its failure does not count."""
+        """Whether a failure of this script is suppressed (ignored)."""
         return self._get("suppressed")
 
     @property
     def output(self) -> str | None:
-        """Everything it wrote, in base64, if it was asked for."""
+        """The combined stdout and stderr, base64-encoded. Set only if output was requested."""
         return self._get("output")
 
     @property
     def stdout(self) -> str | None:
-        """What it wrote to its standard output, in base64, if it was asked for."""
+        """The standard output, base64-encoded. Set only if output was requested."""
         return self._get("stdout")
 
     @property
     def stderr(self) -> str | None:
-        """What it wrote to its standard error, in base64, if it was asked for."""
+        """The standard error output, base64-encoded. Set only if output was requested."""
         return self._get("stderr")
 
     @property
     def result(self) -> str | None:
-        """The results that it wrote in YAML, in base64, if it was asked for."""
+        """The script's YAML results, base64-encoded. Set only if output was requested."""
         return self._get("result")
 
 
@@ -208,52 +208,52 @@ class ScriptSet(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the script set."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def kind(self) -> ResultType:
-        """What it was run for."""
+        """The phase that the scripts ran in, such as commissioning or testing."""
         return self._get("kind")
 
     @property
     def type_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `kind`."""
         return self._get("type_name")
 
     @property
     def status(self) -> maas.ScriptStatus:
-        """How it ended: as the worst of its scripts."""
+        """The overall status, which is the worst status of any script in the set."""
         return self._get("status")
 
     @property
     def status_name(self) -> str:
-        """The same as the server shows it."""
+        """The display name of `status`."""
         return self._get("status_name")
 
     @property
     def started(self) -> datetime | None:
-        """When it began."""
+        """When the first script started."""
         return self._get("started")
 
     @property
     def ended(self) -> datetime | None:
-        """When it ended."""
+        """When the last script finished."""
         return self._get("ended")
 
     @property
     def runtime(self) -> str:
-        """How long it took, as `H:MM:SS`."""
+        """The run time, as `H:MM:SS`."""
         return self._get("runtime")
 
     @property
     def last_ping(self) -> datetime | None:
-        """When the machine was last heard of."""
+        """When the machine last contacted MAAS during the run."""
         return self._get("last_ping")
 
     @property
@@ -263,7 +263,7 @@ class ScriptSet(Model):
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the script set."""
         return self._get("resource_uri")
 
     @other_name
@@ -273,7 +273,7 @@ class ScriptSet(Model):
 
 
 class NodeResults(Calls):
-    """The results of scripts, as they were shown before MAAS 2.3; `ScriptResults` has replaced it."""
+    """Reads script results through the legacy API from before MAAS 2.3. Use `ScriptResults` instead."""
 
     __slots__ = ()
 
@@ -287,14 +287,14 @@ class NodeResults(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[NodeResult]:
-        """The results of commissioning and other scripts.
+        """Lists the results of commissioning and other scripts.
 
         Args:
-            system_id: The node's system id.
-            name: The script's name.
-            result_type: 0 for commissioning, 1 for installation, 2 for tests.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            system_id: Only results for nodes with these system IDs.
+            name: Only results of scripts with these names.
+            result_type: Only results from this phase: 0 for commissioning, 1 for installation, 2 for testing.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("NodeResults.list", {
             "system_id": system_id,
@@ -305,7 +305,7 @@ class NodeResults(Calls):
 
 
 class AsyncNodeResults(Calls):
-    """The results of scripts, as they were shown before MAAS 2.3; `ScriptResults` has replaced it."""
+    """Reads script results through the legacy API from before MAAS 2.3. Use `ScriptResults` instead."""
 
     __slots__ = ()
 
@@ -319,14 +319,14 @@ class AsyncNodeResults(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[NodeResult]:
-        """The results of commissioning and other scripts.
+        """Lists the results of commissioning and other scripts.
 
         Args:
-            system_id: The node's system id.
-            name: The script's name.
-            result_type: 0 for commissioning, 1 for installation, 2 for tests.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            system_id: Only results for nodes with these system IDs.
+            name: Only results of scripts with these names.
+            result_type: Only results from this phase: 0 for commissioning, 1 for installation, 2 for testing.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("NodeResults.list", {
             "system_id": system_id,
@@ -337,8 +337,8 @@ class AsyncNodeResults(Calls):
 
 
 class ScriptResults(Handle):
-    """The results of the scripts of a machine. A result is named by its number, or `current-commissioning`, `current-testing` or
-    `current-installation`.
+    """Manages the script results of a node. Identify a script set by ID, or as `current-commissioning`, `current-testing`
+    or `current-installation`.
     """
 
     __slots__ = ()
@@ -347,7 +347,7 @@ class ScriptResults(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
@@ -361,15 +361,15 @@ class ScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[ScriptSet]:
-        """All results that the filter lets through, the newest first.
+        """Lists the script sets that match the filter, newest first.
 
         Args:
-            kind: What the scripts were run for.
-            hardware_type: What hardware they are for.
-            include_output: Whether to add what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only results from this phase, such as commissioning or testing.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.
@@ -394,14 +394,14 @@ class ScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ScriptSet:
-        """One result.
+        """Gets a set of script results.
 
         Args:
-            hardware_type: What hardware the scripts are for.
-            include_output: Whether to add what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.
@@ -427,15 +427,15 @@ class ScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ScriptSet:
-        """Lets failures count or not. Needs an administrator.
+        """Sets whether failed script results are suppressed. Requires an administrator.
 
         Args:
-            suppressed: Whether failures do not count.
-            hardware_type: What hardware the scripts are for.
-            include_output: Whether to answer what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            suppressed: Whether to suppress (ignore) failures of the selected scripts.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output in the response.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.
@@ -452,13 +452,13 @@ class ScriptResults(Handle):
 
     @checked
     def delete(self, result: int | str | ScriptSet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a result. Answers whether there was one. Needs an administrator.
+        """Deletes a set of script results. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is the current one.
+            `BadRequestError` if it is the node's current script set.
         """
         return self._client.invoke("ScriptResults.delete", {"system_id": self.system_id, "result": result}, timeout)
 
@@ -474,15 +474,15 @@ class ScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What the scripts wrote, as text or as an archive.
+        """Downloads script output as text or as an archive.
 
         Args:
-            hardware_type: What hardware the scripts are for.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            output: `combined` (the default), `stdout`, `stderr`, `result` or `all`.
-            filetype: `txt` (the default) or `tar.xz`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hardware_type: Only results of scripts for this hardware category.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            output: The output to download: `combined` (the default), `stdout`, `stderr`, `result` or `all`.
+            filetype: The download format: `txt` (the default) or `tar.xz`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.
@@ -499,8 +499,8 @@ class ScriptResults(Handle):
 
 
 class AsyncScriptResults(Handle):
-    """The results of the scripts of a machine. A result is named by its number, or `current-commissioning`, `current-testing` or
-    `current-installation`.
+    """Manages the script results of a node. Identify a script set by ID, or as `current-commissioning`, `current-testing`
+    or `current-installation`.
     """
 
     __slots__ = ()
@@ -509,7 +509,7 @@ class AsyncScriptResults(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
@@ -523,15 +523,15 @@ class AsyncScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[ScriptSet]:
-        """All results that the filter lets through, the newest first.
+        """Lists the script sets that match the filter, newest first.
 
         Args:
-            kind: What the scripts were run for.
-            hardware_type: What hardware they are for.
-            include_output: Whether to add what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kind: Only results from this phase, such as commissioning or testing.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.
@@ -556,14 +556,14 @@ class AsyncScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ScriptSet:
-        """One result.
+        """Gets a set of script results.
 
         Args:
-            hardware_type: What hardware the scripts are for.
-            include_output: Whether to add what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.
@@ -589,15 +589,15 @@ class AsyncScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> ScriptSet:
-        """Lets failures count or not. Needs an administrator.
+        """Sets whether failed script results are suppressed. Requires an administrator.
 
         Args:
-            suppressed: Whether failures do not count.
-            hardware_type: What hardware the scripts are for.
-            include_output: Whether to answer what they wrote.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            suppressed: Whether to suppress (ignore) failures of the selected scripts.
+            hardware_type: Only results of scripts for this hardware category.
+            include_output: Whether to include the scripts' output in the response.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.
@@ -614,13 +614,13 @@ class AsyncScriptResults(Handle):
 
     @checked
     async def delete(self, result: int | str | ScriptSet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a result. Answers whether there was one. Needs an administrator.
+        """Deletes a set of script results. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is the current one.
+            `BadRequestError` if it is the node's current script set.
         """
         return await self._client.invoke("ScriptResults.delete", {
             "system_id": self.system_id,
@@ -639,15 +639,15 @@ class AsyncScriptResults(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """What the scripts wrote, as text or as an archive.
+        """Downloads script output as text or as an archive.
 
         Args:
-            hardware_type: What hardware the scripts are for.
-            filters: Names and tags of scripts, and names of hardware such as `sda`.
-            output: `combined` (the default), `stdout`, `stderr`, `result` or `all`.
-            filetype: `txt` (the default) or `tar.xz`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hardware_type: Only results of scripts for this hardware category.
+            filters: Only results that match these script names, script tags or device names, such as `sda`.
+            output: The output to download: `combined` (the default), `stdout`, `stderr`, `result` or `all`.
+            filetype: The download format: `txt` (the default) or `tar.xz`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such script result.

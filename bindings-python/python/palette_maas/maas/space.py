@@ -13,61 +13,61 @@ from .._native import List
 
 
 class Space(Model):
-    """A space: VLANs whose subnets may reach each other."""
+    """A space: a group of VLANs whose subnets can communicate with each other."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number; -1 stands for all VLANs without a space."""
+        """The ID of the space. -1 is the placeholder for VLANs that are in no space."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the space."""
         return self._get("name")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the space."""
         return self._get("description")
 
     @property
     def vlans(self) -> list[maas.Vlan]:
-        """Its VLANs."""
+        """The VLANs of the space."""
         return self._get("vlans")
 
     @property
     def subnets(self) -> list[maas.Subnet]:
-        """Their subnets."""
+        """The subnets in the space."""
         return self._get("subnets")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the space."""
         return self._get("resource_uri")
 
 
 class Spaces(Calls):
-    """Spaces. One is named by its number or its name."""
+    """Manages network spaces. Identify a space by ID or name."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Space]:
-        """All spaces, and one for the VLANs without any.
+        """Lists all spaces, including a placeholder for VLANs that are in no space.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Spaces.list", {}, timeout)
 
     @checked
     def get(self, space: int | str | Space, *, timeout: float | timedelta | None = None) -> Space:
-        """One space.
+        """Gets a space.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such space.
@@ -83,12 +83,12 @@ class Spaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Space:
-        """Creates a space. Needs an administrator.
+        """Creates a space. Requires an administrator.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the space.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for a reserved name such as `space-1` or `undefined`.
@@ -105,13 +105,13 @@ class Spaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Space:
-        """Changes a space. Needs an administrator.
+        """Updates a space. Requires an administrator.
 
         Args:
-            name: A new name.
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the space.
+            description: A description of the space.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such space.
@@ -125,11 +125,11 @@ class Spaces(Calls):
 
     @checked
     def delete(self, space: int | str | Space, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a space, also one in use: its VLANs then have none. Answers whether there was one. Needs an
-        administrator.
+        """Deletes a space, even if it is in use. Its VLANs are left without a space. Returns whether it existed.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such space.
@@ -138,25 +138,25 @@ class Spaces(Calls):
 
 
 class AsyncSpaces(Calls):
-    """Spaces. One is named by its number or its name."""
+    """Manages network spaces. Identify a space by ID or name."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Space]:
-        """All spaces, and one for the VLANs without any.
+        """Lists all spaces, including a placeholder for VLANs that are in no space.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Spaces.list", {}, timeout)
 
     @checked
     async def get(self, space: int | str | Space, *, timeout: float | timedelta | None = None) -> Space:
-        """One space.
+        """Gets a space.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such space.
@@ -172,12 +172,12 @@ class AsyncSpaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Space:
-        """Creates a space. Needs an administrator.
+        """Creates a space. Requires an administrator.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the space.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for a reserved name such as `space-1` or `undefined`.
@@ -198,13 +198,13 @@ class AsyncSpaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Space:
-        """Changes a space. Needs an administrator.
+        """Updates a space. Requires an administrator.
 
         Args:
-            name: A new name.
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the space.
+            description: A description of the space.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such space.
@@ -218,11 +218,11 @@ class AsyncSpaces(Calls):
 
     @checked
     async def delete(self, space: int | str | Space, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a space, also one in use: its VLANs then have none. Answers whether there was one. Needs an
-        administrator.
+        """Deletes a space, even if it is in use. Its VLANs are left without a space. Returns whether it existed.
+        Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such space.

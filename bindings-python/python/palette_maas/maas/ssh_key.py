@@ -10,51 +10,51 @@ from .._native import List
 
 
 class SshKey(Model):
-    """A public SSH key. Machines that its user deploys accept it."""
+    """An SSH public key. MAAS installs it on the machines that its owner deploys."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the SSH key."""
         return self._get("id")
 
     @property
     def key(self) -> str:
-        """The key, as in `authorized_keys`."""
+        """The public key, in `authorized_keys` format."""
         return self._get("key")
 
     @property
     def keysource(self) -> str:
-        """Where it was imported from, e.g. `lp:name`; empty if it was uploaded."""
+        """The account that the key was imported from, such as `lp:name`. Empty if the key was uploaded."""
         return self._get("keysource")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the SSH key."""
         return self._get("resource_uri")
 
 
 class SshKeys(Calls):
-    """The user's own SSH keys."""
+    """Manages the current user's SSH keys."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[SshKey]:
-        """All keys of the user.
+        """Lists your SSH keys.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("SshKeys.list", {}, timeout)
 
     @checked
     def get(self, ssh_key: int | SshKey, *, timeout: float | timedelta | None = None) -> SshKey:
-        """One key.
+        """Gets an SSH key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.
@@ -63,58 +63,59 @@ class SshKeys(Calls):
 
     @checked
     def create(self, key: str, *, timeout: float | timedelta | None = None) -> SshKey:
-        """Adds a public key, as in `authorized_keys`.
+        """Adds an SSH public key in `authorized_keys` format.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is no public key, `AlreadyExistsError` if the user has it already.
+            `BadRequestError` if the key is invalid. `AlreadyExistsError` if you have already added it.
         """
         return self._client.invoke("SshKeys.create", {"key": key}, timeout)
 
     @checked
     def import_from(self, keysource: str, *, timeout: float | timedelta | None = None) -> List[SshKey]:
-        """Imports the keys of an account at Launchpad (`lp:name`) or GitHub (`gh:name`). The server must reach it.
+        """Imports SSH keys from a Launchpad (`lp:name`) or GitHub (`gh:name`) account. MAAS must be able to reach that
+        service.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("SshKeys.import_from", {"keysource": keysource}, timeout)
 
     @checked
     def delete(self, ssh_key: int | SshKey, *, timeout: float | timedelta | None = None) -> bool:
-        """Removes a key. Answers whether there was one.
+        """Deletes an SSH key. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the key belongs to another user.
         """
         return self._client.invoke("SshKeys.delete", {"ssh_key": ssh_key}, timeout)
 
 
 class AsyncSshKeys(Calls):
-    """The user's own SSH keys."""
+    """Manages the current user's SSH keys."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[SshKey]:
-        """All keys of the user.
+        """Lists your SSH keys.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("SshKeys.list", {}, timeout)
 
     @checked
     async def get(self, ssh_key: int | SshKey, *, timeout: float | timedelta | None = None) -> SshKey:
-        """One key.
+        """Gets an SSH key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.
@@ -123,33 +124,34 @@ class AsyncSshKeys(Calls):
 
     @checked
     async def create(self, key: str, *, timeout: float | timedelta | None = None) -> SshKey:
-        """Adds a public key, as in `authorized_keys`.
+        """Adds an SSH public key in `authorized_keys` format.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is no public key, `AlreadyExistsError` if the user has it already.
+            `BadRequestError` if the key is invalid. `AlreadyExistsError` if you have already added it.
         """
         return await self._client.invoke("SshKeys.create", {"key": key}, timeout)
 
     @checked
     async def import_from(self, keysource: str, *, timeout: float | timedelta | None = None) -> List[SshKey]:
-        """Imports the keys of an account at Launchpad (`lp:name`) or GitHub (`gh:name`). The server must reach it.
+        """Imports SSH keys from a Launchpad (`lp:name`) or GitHub (`gh:name`) account. MAAS must be able to reach that
+        service.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("SshKeys.import_from", {"keysource": keysource}, timeout)
 
     @checked
     async def delete(self, ssh_key: int | SshKey, *, timeout: float | timedelta | None = None) -> bool:
-        """Removes a key. Answers whether there was one.
+        """Deletes an SSH key. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the key belongs to another user.
         """
         return await self._client.invoke("SshKeys.delete", {"ssh_key": ssh_key}, timeout)

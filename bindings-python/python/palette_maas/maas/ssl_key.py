@@ -10,46 +10,46 @@ from .._native import List
 
 
 class SslKey(Model):
-    """An X.509 certificate. Windows machines that its user deploys accept it."""
+    """An X.509 certificate that grants access to the Windows machines that its owner deploys."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the SSL key."""
         return self._get("id")
 
     @property
     def key(self) -> str:
-        """The certificate, in PEM."""
+        """The PEM-encoded certificate."""
         return self._get("key")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the SSL key."""
         return self._get("resource_uri")
 
 
 class SslKeys(Calls):
-    """The user's own SSL keys."""
+    """Manages the current user's SSL keys."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[SslKey]:
-        """All keys of the user.
+        """Lists your SSL keys.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("SslKeys.list", {}, timeout)
 
     @checked
     def get(self, ssl_key: int | SslKey, *, timeout: float | timedelta | None = None) -> SslKey:
-        """One key.
+        """Gets an SSL key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssl key.
@@ -58,49 +58,49 @@ class SslKeys(Calls):
 
     @checked
     def create(self, key: str, *, timeout: float | timedelta | None = None) -> SslKey:
-        """Adds a certificate, in PEM.
+        """Adds a PEM-encoded X.509 certificate.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is no certificate, `AlreadyExistsError` if the user has it already.
+            `BadRequestError` if the certificate is invalid. `AlreadyExistsError` if you have already added it.
         """
         return self._client.invoke("SslKeys.create", {"key": key}, timeout)
 
     @checked
     def delete(self, ssl_key: int | SslKey, *, timeout: float | timedelta | None = None) -> bool:
-        """Removes a key. Answers whether there was one.
+        """Deletes an SSL key. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the key belongs to another user.
         """
         return self._client.invoke("SslKeys.delete", {"ssl_key": ssl_key}, timeout)
 
 
 class AsyncSslKeys(Calls):
-    """The user's own SSL keys."""
+    """Manages the current user's SSL keys."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[SslKey]:
-        """All keys of the user.
+        """Lists your SSL keys.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("SslKeys.list", {}, timeout)
 
     @checked
     async def get(self, ssl_key: int | SslKey, *, timeout: float | timedelta | None = None) -> SslKey:
-        """One key.
+        """Gets an SSL key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssl key.
@@ -109,24 +109,24 @@ class AsyncSslKeys(Calls):
 
     @checked
     async def create(self, key: str, *, timeout: float | timedelta | None = None) -> SslKey:
-        """Adds a certificate, in PEM.
+        """Adds a PEM-encoded X.509 certificate.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if it is no certificate, `AlreadyExistsError` if the user has it already.
+            `BadRequestError` if the certificate is invalid. `AlreadyExistsError` if you have already added it.
         """
         return await self._client.invoke("SslKeys.create", {"key": key}, timeout)
 
     @checked
     async def delete(self, ssl_key: int | SslKey, *, timeout: float | timedelta | None = None) -> bool:
-        """Removes a key. Answers whether there was one.
+        """Deletes an SSL key. Returns whether it existed.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if it is another user's.
+            `ForbiddenError` if the key belongs to another user.
         """
         return await self._client.invoke("SslKeys.delete", {"ssl_key": ssl_key}, timeout)

@@ -13,23 +13,23 @@ from .._native import List
 
 
 class StaticRoute(Model):
-    """A route that machines on one subnet get to another."""
+    """A static route that MAAS configures on the machines in a subnet."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the static route."""
         return self._get("id")
 
     @property
     def source(self) -> maas.Subnet | None:
-        """Machines with an address on this subnet get the route."""
+        """The source subnet. Machines with an address in this subnet get the route."""
         return self._get("source")
 
     @property
     def destination(self) -> maas.Subnet | None:
-        """Where it leads."""
+        """The destination subnet."""
         return self._get("destination")
 
     @property
@@ -39,35 +39,35 @@ class StaticRoute(Model):
 
     @property
     def metric(self) -> int:
-        """The weight; smaller ones win."""
+        """The route metric. Routes with lower values are preferred."""
         return self._get("metric")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the static route."""
         return self._get("resource_uri")
 
 
 class StaticRoutes(Calls):
-    """Routes that machines get beside the default one."""
+    """Manages static routes between subnets."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[StaticRoute]:
-        """All routes.
+        """Lists all static routes.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("StaticRoutes.list", {}, timeout)
 
     @checked
     def get(self, static_route: int | StaticRoute, *, timeout: float | timedelta | None = None) -> StaticRoute:
-        """One route.
+        """Gets a static route.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such static route.
@@ -85,12 +85,13 @@ class StaticRoutes(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> StaticRoute:
-        """Creates a route from one subnet to another by way of a gateway on the first. Needs an administrator.
+        """Creates a static route from a source subnet to a destination subnet. The gateway must be in the source
+        subnet. Requires an administrator.
 
         Args:
-            metric: The weight; smaller ones win.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            metric: The route metric. Routes with lower values are preferred.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if the gateway is not on the source subnet.
@@ -115,15 +116,15 @@ class StaticRoutes(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> StaticRoute:
-        """Changes a route. Needs an administrator.
+        """Updates a static route. Requires an administrator.
 
         Args:
-            source: The subnet whose machines get it.
-            destination: The subnet to which it leads.
+            source: The source subnet. Machines with an address in this subnet get the route.
+            destination: The destination subnet.
             gateway_ip: The gateway's address on the source subnet.
-            metric: The weight; smaller ones win.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            metric: The route metric. Routes with lower values are preferred.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such static route.
@@ -139,10 +140,10 @@ class StaticRoutes(Calls):
 
     @checked
     def delete(self, static_route: int | StaticRoute, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a route. Answers whether there was one. Needs an administrator.
+        """Deletes a static route. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such static route.
@@ -151,25 +152,25 @@ class StaticRoutes(Calls):
 
 
 class AsyncStaticRoutes(Calls):
-    """Routes that machines get beside the default one."""
+    """Manages static routes between subnets."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[StaticRoute]:
-        """All routes.
+        """Lists all static routes.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("StaticRoutes.list", {}, timeout)
 
     @checked
     async def get(self, static_route: int | StaticRoute, *, timeout: float | timedelta | None = None) -> StaticRoute:
-        """One route.
+        """Gets a static route.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such static route.
@@ -187,12 +188,13 @@ class AsyncStaticRoutes(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> StaticRoute:
-        """Creates a route from one subnet to another by way of a gateway on the first. Needs an administrator.
+        """Creates a static route from a source subnet to a destination subnet. The gateway must be in the source
+        subnet. Requires an administrator.
 
         Args:
-            metric: The weight; smaller ones win.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            metric: The route metric. Routes with lower values are preferred.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` if the gateway is not on the source subnet.
@@ -217,15 +219,15 @@ class AsyncStaticRoutes(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> StaticRoute:
-        """Changes a route. Needs an administrator.
+        """Updates a static route. Requires an administrator.
 
         Args:
-            source: The subnet whose machines get it.
-            destination: The subnet to which it leads.
+            source: The source subnet. Machines with an address in this subnet get the route.
+            destination: The destination subnet.
             gateway_ip: The gateway's address on the source subnet.
-            metric: The weight; smaller ones win.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            metric: The route metric. Routes with lower values are preferred.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such static route.
@@ -241,10 +243,10 @@ class AsyncStaticRoutes(Calls):
 
     @checked
     async def delete(self, static_route: int | StaticRoute, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a route. Answers whether there was one. Needs an administrator.
+        """Deletes a static route. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such static route.

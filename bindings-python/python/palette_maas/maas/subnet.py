@@ -13,119 +13,119 @@ from .._native import KEEP, List
 
 
 RdnsMode = Literal["Disabled", "Enabled", "RFC 2317"]
-"""How a subnet's addresses get reverse DNS.
+"""The reverse DNS mode of a subnet.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Disabled`: None.
-* `Enabled`: A zone of the subnet's own.
-* `RFC 2317`: The smallest classless delegation (RFC 2317).
+* `Disabled`: MAAS creates no reverse DNS zone.
+* `Enabled`: MAAS creates a reverse DNS zone for the subnet.
+* `RFC 2317`: MAAS also supports classless reverse delegation (RFC 2317) for small subnets.
 """
 
 RdnsModeName = Literal["Disabled", "Enabled", "RFC 2317", "disabled", "enabled", "rfc2317"]
-"""What calls take for a `RdnsMode`: what people see, or the server's own name."""
+"""A `RdnsMode` as an argument: either its display name or its name in the API."""
 
 
 class AddressRange(Model):
-    """A range of addresses and what it is for."""
+    """A range of IP addresses in a subnet, with its purpose."""
 
     __slots__ = ()
 
     @property
     def start(self) -> str:
-        """The first address."""
+        """The first IP address of the range."""
         return self._get("start")
 
     @property
     def end(self) -> str:
-        """The last address."""
+        """The last IP address of the range."""
         return self._get("end")
 
     @property
     def num_addresses(self) -> float:
-        """How many addresses. An IPv6 range may hold more than 64 bits can count; the number is then inexact."""
+        """The number of addresses in the range. Approximate for very large IPv6 ranges."""
         return self._get("num_addresses")
 
     @property
     def purpose(self) -> list[str]:
-        """What it is for: `gateway-ip`, `assigned-ip`, `dynamic`, `reserved`, `unused`, …"""
+        """The purposes of the range, such as `gateway-ip`, `assigned-ip`, `dynamic`, `reserved` or `unused`."""
         return self._get("purpose")
 
 
 class AddressUser(Model):
-    """Who uses an address."""
+    """A summary of the node that uses an IP address."""
 
     __slots__ = ()
 
     @property
     def system_id(self) -> str:
-        """The node's system id."""
+        """The system ID of the node."""
         return self._get("system_id")
 
     @property
     def node_type(self) -> int:
-        """What kind of node it is; 0 is a machine."""
+        """The node type. 0 is a machine."""
         return self._get("node_type")
 
     @property
     def fqdn(self) -> str:
-        """The node's name with domain."""
+        """The fully qualified domain name of the node."""
         return self._get("fqdn")
 
     @property
     def hostname(self) -> str:
-        """The node's name without domain."""
+        """The hostname of the node, without the domain."""
         return self._get("hostname")
 
     @property
     def is_container(self) -> bool:
-        """Whether it runs within another node."""
+        """Whether the node is a container that runs inside another node."""
         return self._get("is_container")
 
     @property
     def via(self) -> str:
-        """The interface's name."""
+        """The name of the interface that has the address."""
         return self._get("via")
 
 
 class Subnet(Model):
-    """A subnet."""
+    """An IPv4 or IPv6 subnet that MAAS knows."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number; the first one is 1."""
+        """The ID of the subnet. IDs start at 1."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name; not unique."""
+        """The name of the subnet. Names do not have to be unique."""
         return self._get("name")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the subnet."""
         return self._get("description")
 
     @property
     def cidr(self) -> str:
-        """The network, e.g. `10.10.0.0/24` or `2001:db8./64`."""
+        """The CIDR of the subnet, such as `10.10.0.0/24` or `2001:db8./64`."""
         return self._get("cidr")
 
     @property
     def vlan(self) -> maas.Vlan | None:
-        """The VLAN."""
+        """The VLAN that the subnet is on."""
         return self._get("vlan")
 
     @property
     def space(self) -> str | None:
-        """The space's name, or `undefined`."""
+        """The name of the space, or `undefined` if the subnet is in no space."""
         return self._get("space")
 
     @property
     def gateway_ip(self) -> str | None:
-        """The gateway's address; empty after it was cleared."""
+        """The IP address of the gateway. Empty if the gateway was cleared."""
         return self._get("gateway_ip")
 
     @property
@@ -135,12 +135,12 @@ class Subnet(Model):
 
     @property
     def rdns_mode(self) -> RdnsMode:
-        """How addresses get reverse DNS."""
+        """The reverse DNS mode of the subnet."""
         return self._get("rdns_mode")
 
     @property
     def active_discovery(self) -> bool:
-        """Whether MAAS scans for devices here."""
+        """Whether MAAS actively scans the subnet for hosts."""
         return self._get("active_discovery")
 
     @property
@@ -155,160 +155,162 @@ class Subnet(Model):
 
     @property
     def managed(self) -> bool:
-        """Whether MAAS gives out all addresses that are not reserved. If not, only those in reserved ranges."""
+        """Whether MAAS manages IP allocation. If true, MAAS assigns any address outside reserved ranges. If false, it
+        assigns only addresses inside them.
+        """
         return self._get("managed")
 
     @property
     def disabled_boot_architectures(self) -> list[str]:
-        """Architectures that do not boot from here."""
+        """The boot architectures that cannot network-boot on this subnet."""
         return self._get("disabled_boot_architectures")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the subnet."""
         return self._get("resource_uri")
 
 
 class SubnetStatistics(Model):
-    """How full a subnet is."""
+    """IP address usage statistics for a subnet."""
 
     __slots__ = ()
 
     @property
     def num_available(self) -> float:
-        """Free addresses."""
+        """The number of free addresses."""
         return self._get("num_available")
 
     @property
     def largest_available(self) -> float:
-        """The most free addresses in a row."""
+        """The size of the largest contiguous block of free addresses."""
         return self._get("largest_available")
 
     @property
     def num_unavailable(self) -> float:
-        """Addresses in use or reserved."""
+        """The number of addresses that are in use or reserved."""
         return self._get("num_unavailable")
 
     @property
     def total_addresses(self) -> float:
-        """All addresses."""
+        """The total number of addresses."""
         return self._get("total_addresses")
 
     @property
     def usage(self) -> float:
-        """The part in use, 0 to 1."""
+        """The fraction of addresses in use, from 0 to 1."""
         return self._get("usage")
 
     @property
     def usage_string(self) -> str:
-        """The part in use as text, e.g. `39%`."""
+        """The percentage of addresses in use, as text such as `39%`."""
         return self._get("usage_string")
 
     @property
     def available_string(self) -> str:
-        """The free part as text."""
+        """The percentage of free addresses, as text."""
         return self._get("available_string")
 
     @property
     def first_address(self) -> str:
-        """The first address."""
+        """The first IP address of the subnet."""
         return self._get("first_address")
 
     @property
     def last_address(self) -> str:
-        """The last address."""
+        """The last IP address of the subnet."""
         return self._get("last_address")
 
     @property
     def ip_version(self) -> int:
-        """4 or 6."""
+        """The IP version: 4 or 6."""
         return self._get("ip_version")
 
     @property
     def ranges(self) -> list[AddressRange]:
-        """All ranges."""
+        """All used and unused ranges in the subnet."""
         return self._get("ranges")
 
     @property
     def suggested_gateway(self) -> str | None:
-        """What MAAS would use for its own purposes."""
+        """The gateway address that MAAS suggests for the subnet."""
         return self._get("suggested_gateway")
 
     @property
     def suggested_dynamic_range(self) -> AddressRange | None:
-        """A suggestion for a dynamic range."""
+        """The dynamic (DHCP) range that MAAS suggests for the subnet."""
         return self._get("suggested_dynamic_range")
 
 
 class UsedAddress(Model):
-    """An address in use."""
+    """An IP address that is in use in a subnet."""
 
     __slots__ = ()
 
     @property
     def ip(self) -> str:
-        """The address."""
+        """The IP address."""
         return self._get("ip")
 
     @property
     def alloc_type(self) -> int:
-        """How it came: 4 is reserved by a user, 6 was observed."""
+        """How the address was allocated, such as 4 (reserved by a user) or 6 (discovered)."""
         return self._get("alloc_type")
 
     @property
     def created(self) -> datetime | None:
-        """When it came."""
+        """When the IP address was created."""
         return self._get("created")
 
     @property
     def updated(self) -> datetime | None:
-        """When it last changed."""
+        """When the IP address was last modified."""
         return self._get("updated")
 
     @property
     def node_summary(self) -> AddressUser | None:
-        """The node that uses it."""
+        """The node that uses the address."""
         return self._get("node_summary")
 
     @property
     def user(self) -> str | None:
-        """The user who reserved it."""
+        """The user who reserved the address."""
         return self._get("user")
 
     @property
     def dns_records(self) -> list[Any]:
-        """The names that lead to it."""
+        """The DNS records that point to the address."""
         return self._get("dns_records")
 
     @property
     def bmcs(self) -> list[Any]:
-        """The VM hosts and clusters that use it."""
+        """The BMCs, including VM hosts and clusters, that use the address."""
         return self._get("bmcs")
 
 
 class Subnets(Calls):
-    """Subnets. One is named by its number, its network (`10.10.0.0/24`), or `name:…`."""
+    """Manages subnets. Identify a subnet by ID, by CIDR such as `10.10.0.0/24`, or as `name:…`."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Subnet]:
-        """All subnets.
+        """Lists all subnets.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Subnets.list", {}, timeout)
 
     @checked
     def get(self, subnet: int | str | Subnet, *, timeout: float | timedelta | None = None) -> Subnet:
-        """One subnet.
+        """Gets a subnet.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the subnet does not exist.
         """
         return self._client.invoke("Subnets.get", {"subnet": subnet}, timeout)
 
@@ -333,27 +335,28 @@ class Subnets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Subnet:
-        """Creates a subnet for a network, e.g. `10.10.0.0/24`. Needs an administrator.
+        """Creates a subnet with a CIDR such as `10.10.0.0/24`. Requires an administrator.
 
         Args:
-            name: The name. Default: the network.
-            description: Free text.
-            vlan: The number of the VLAN. Default: that of `fabric` and `vid`, or the default VLAN.
-            fabric: The number of the fabric.
-            vid: The VLAN's tag on the wire.
-            gateway_ip: The gateway's address.
-            dns_servers: The DNS servers' addresses.
-            rdns_mode: How addresses get reverse DNS.
-            active_discovery: Whether MAAS scans for devices here.
+            name: The name of the subnet. Default: its CIDR.
+            description: A description of the subnet.
+            vlan: The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN.
+            fabric: The ID of the fabric.
+            vid: The 802.1Q VLAN ID (VID).
+            gateway_ip: The IP address of the gateway.
+            dns_servers: The IP addresses of the DNS servers.
+            rdns_mode: The reverse DNS mode of the subnet.
+            active_discovery: Whether MAAS actively scans the subnet for hosts.
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
-            managed: Whether MAAS gives out all addresses that are not reserved.
-            disabled_boot_architectures: Architectures that do not boot from here.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            managed: Whether MAAS may assign any address that is outside the reserved ranges.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if there is one for this network, `BadRequestError` names the refused fields.
+            `AlreadyExistsError` if a subnet with this CIDR exists. `BadRequestError` if a field is invalid; the error
+                names the field.
         """
         return self._client.invoke("Subnets.create", {
             "cidr": cidr,
@@ -395,28 +398,29 @@ class Subnets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Subnet:
-        """Changes a subnet. Needs an administrator.
+        """Updates a subnet. Requires an administrator.
 
         Args:
-            name: A new name.
-            description: Free text. `None` clears it.
-            vlan: The number of another VLAN.
-            fabric: The number of another fabric, with `vid`.
-            vid: The tag of another VLAN on the wire.
-            cidr: Another network.
-            gateway_ip: The gateway's address. `None` clears it.
-            dns_servers: The DNS servers' addresses. `None` clears it.
-            rdns_mode: How addresses get reverse DNS.
-            active_discovery: Whether MAAS scans for devices here.
+            name: The new name of the subnet.
+            description: A description of the subnet. `None` clears it.
+            vlan: The MAAS ID of the VLAN to move the subnet to.
+            fabric: The ID of the fabric to move the subnet to. Use with `vid`.
+            vid: The VID of the VLAN to move the subnet to.
+            cidr: The new CIDR of the subnet.
+            gateway_ip: The IP address of the gateway. `None` clears it.
+            dns_servers: The IP addresses of the DNS servers. `None` clears it.
+            rdns_mode: The reverse DNS mode of the subnet.
+            active_discovery: Whether MAAS actively scans the subnet for hosts.
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
-            managed: Whether MAAS gives out all addresses that are not reserved.
-            disabled_boot_architectures: Architectures that do not boot from here. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            managed: Whether MAAS may assign any address that is outside the reserved ranges.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. `None` clears
+                it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the subnet does not exist.
         """
         return self._client.invoke("Subnets.update", {
             "subnet": subnet,
@@ -445,14 +449,14 @@ class Subnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a subnet, also one in use: its machines are then without it. Answers whether there was one. Needs an
-        administrator.
+        """Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it
+        existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if DHCP needs it and `force` is not set.
+            `BadRequestError` if DHCP depends on the subnet and `force` is not set.
         """
         return self._client.invoke("Subnets.delete", {"subnet": subnet, "force": force}, timeout)
 
@@ -467,14 +471,14 @@ class Subnets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[UsedAddress]:
-        """The addresses in use, with who uses them.
+        """Lists the IP addresses in use in a subnet, with the node or user that uses each.
 
         Args:
-            with_username: The user who reserved it. Default true.
-            with_summary: Who uses it. Default true.
-            with_node_summary: The node that uses it. Default true.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            with_username: Whether to include the user who reserved each address. Default: true.
+            with_summary: Whether to include a summary of what uses each address. Default: true.
+            with_node_summary: Whether to include the node that uses each address. Default: true.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such subnet.
@@ -494,13 +498,13 @@ class Subnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[AddressRange]:
-        """The ranges that are reserved or in use.
+        """Lists the IP ranges of a subnet that are reserved or in use.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such subnet.
+            `NotFoundError` if the subnet does not exist.
         """
         return self._client.invoke("Subnets.reserved_ip_ranges", {"subnet": subnet}, timeout)
 
@@ -511,52 +515,53 @@ class Subnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[AddressRange]:
-        """The ranges that are free.
+        """Lists the free IP ranges of a subnet.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such subnet.
+            `NotFoundError` if the subnet does not exist.
         """
         return self._client.invoke("Subnets.unreserved_ip_ranges", {"subnet": subnet}, timeout)
 
     @checked
     def statistics(self, subnet: int | str | Subnet, *, timeout: float | timedelta | None = None) -> SubnetStatistics:
-        """How full the subnet is, with all its ranges and what MAAS would use for its own purposes.
+        """Gets the IP usage statistics of a subnet. Includes all ranges, and the gateway and dynamic range that MAAS
+        suggests.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such subnet.
+            `NotFoundError` if the subnet does not exist.
         """
         return self._client.invoke("Subnets.statistics", {"subnet": subnet}, timeout)
 
 
 class AsyncSubnets(Calls):
-    """Subnets. One is named by its number, its network (`10.10.0.0/24`), or `name:…`."""
+    """Manages subnets. Identify a subnet by ID, by CIDR such as `10.10.0.0/24`, or as `name:…`."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Subnet]:
-        """All subnets.
+        """Lists all subnets.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Subnets.list", {}, timeout)
 
     @checked
     async def get(self, subnet: int | str | Subnet, *, timeout: float | timedelta | None = None) -> Subnet:
-        """One subnet.
+        """Gets a subnet.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the subnet does not exist.
         """
         return await self._client.invoke("Subnets.get", {"subnet": subnet}, timeout)
 
@@ -581,27 +586,28 @@ class AsyncSubnets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Subnet:
-        """Creates a subnet for a network, e.g. `10.10.0.0/24`. Needs an administrator.
+        """Creates a subnet with a CIDR such as `10.10.0.0/24`. Requires an administrator.
 
         Args:
-            name: The name. Default: the network.
-            description: Free text.
-            vlan: The number of the VLAN. Default: that of `fabric` and `vid`, or the default VLAN.
-            fabric: The number of the fabric.
-            vid: The VLAN's tag on the wire.
-            gateway_ip: The gateway's address.
-            dns_servers: The DNS servers' addresses.
-            rdns_mode: How addresses get reverse DNS.
-            active_discovery: Whether MAAS scans for devices here.
+            name: The name of the subnet. Default: its CIDR.
+            description: A description of the subnet.
+            vlan: The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN.
+            fabric: The ID of the fabric.
+            vid: The 802.1Q VLAN ID (VID).
+            gateway_ip: The IP address of the gateway.
+            dns_servers: The IP addresses of the DNS servers.
+            rdns_mode: The reverse DNS mode of the subnet.
+            active_discovery: Whether MAAS actively scans the subnet for hosts.
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
-            managed: Whether MAAS gives out all addresses that are not reserved.
-            disabled_boot_architectures: Architectures that do not boot from here.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            managed: Whether MAAS may assign any address that is outside the reserved ranges.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if there is one for this network, `BadRequestError` names the refused fields.
+            `AlreadyExistsError` if a subnet with this CIDR exists. `BadRequestError` if a field is invalid; the error
+                names the field.
         """
         return await self._client.invoke("Subnets.create", {
             "cidr": cidr,
@@ -643,28 +649,29 @@ class AsyncSubnets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Subnet:
-        """Changes a subnet. Needs an administrator.
+        """Updates a subnet. Requires an administrator.
 
         Args:
-            name: A new name.
-            description: Free text. `None` clears it.
-            vlan: The number of another VLAN.
-            fabric: The number of another fabric, with `vid`.
-            vid: The tag of another VLAN on the wire.
-            cidr: Another network.
-            gateway_ip: The gateway's address. `None` clears it.
-            dns_servers: The DNS servers' addresses. `None` clears it.
-            rdns_mode: How addresses get reverse DNS.
-            active_discovery: Whether MAAS scans for devices here.
+            name: The new name of the subnet.
+            description: A description of the subnet. `None` clears it.
+            vlan: The MAAS ID of the VLAN to move the subnet to.
+            fabric: The ID of the fabric to move the subnet to. Use with `vid`.
+            vid: The VID of the VLAN to move the subnet to.
+            cidr: The new CIDR of the subnet.
+            gateway_ip: The IP address of the gateway. `None` clears it.
+            dns_servers: The IP addresses of the DNS servers. `None` clears it.
+            rdns_mode: The reverse DNS mode of the subnet.
+            active_discovery: Whether MAAS actively scans the subnet for hosts.
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
-            managed: Whether MAAS gives out all addresses that are not reserved.
-            disabled_boot_architectures: Architectures that do not boot from here. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            managed: Whether MAAS may assign any address that is outside the reserved ranges.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. `None` clears
+                it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the subnet does not exist.
         """
         return await self._client.invoke("Subnets.update", {
             "subnet": subnet,
@@ -693,14 +700,14 @@ class AsyncSubnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a subnet, also one in use: its machines are then without it. Answers whether there was one. Needs an
-        administrator.
+        """Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it
+        existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if DHCP needs it and `force` is not set.
+            `BadRequestError` if DHCP depends on the subnet and `force` is not set.
         """
         return await self._client.invoke("Subnets.delete", {"subnet": subnet, "force": force}, timeout)
 
@@ -715,14 +722,14 @@ class AsyncSubnets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[UsedAddress]:
-        """The addresses in use, with who uses them.
+        """Lists the IP addresses in use in a subnet, with the node or user that uses each.
 
         Args:
-            with_username: The user who reserved it. Default true.
-            with_summary: Who uses it. Default true.
-            with_node_summary: The node that uses it. Default true.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            with_username: Whether to include the user who reserved each address. Default: true.
+            with_summary: Whether to include a summary of what uses each address. Default: true.
+            with_node_summary: Whether to include the node that uses each address. Default: true.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such subnet.
@@ -742,13 +749,13 @@ class AsyncSubnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[AddressRange]:
-        """The ranges that are reserved or in use.
+        """Lists the IP ranges of a subnet that are reserved or in use.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such subnet.
+            `NotFoundError` if the subnet does not exist.
         """
         return await self._client.invoke("Subnets.reserved_ip_ranges", {"subnet": subnet}, timeout)
 
@@ -759,13 +766,13 @@ class AsyncSubnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[AddressRange]:
-        """The ranges that are free.
+        """Lists the free IP ranges of a subnet.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such subnet.
+            `NotFoundError` if the subnet does not exist.
         """
         return await self._client.invoke("Subnets.unreserved_ip_ranges", {"subnet": subnet}, timeout)
 
@@ -776,12 +783,13 @@ class AsyncSubnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> SubnetStatistics:
-        """How full the subnet is, with all its ranges and what MAAS would use for its own purposes.
+        """Gets the IP usage statistics of a subnet. Includes all ranges, and the gateway and dynamic range that MAAS
+        suggests.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such subnet.
+            `NotFoundError` if the subnet does not exist.
         """
         return await self._client.invoke("Subnets.statistics", {"subnet": subnet}, timeout)

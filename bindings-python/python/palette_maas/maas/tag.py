@@ -13,72 +13,74 @@ from .._native import KEEP, List
 
 
 class Tag(Model):
-    """A tag, by which machines are found and allocated."""
+    """A MAAS tag. Use tags to filter and allocate machines."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The unique name."""
+        """The unique name of the tag."""
         return self._get("name")
 
     @property
     def definition(self) -> str:
-        """An `XPath` over what `lshw` tells: machines for which it holds have the tag. Empty if they are chosen by hand."""
+        """An `XPath` expression over `lshw` output. MAAS applies the tag automatically to matching machines. Empty for a
+        manually assigned tag.
+        """
         return self._get("definition")
 
     @property
     def comment(self) -> str:
-        """Free text."""
+        """A comment on the tag."""
         return self._get("comment")
 
     @property
     def kernel_opts(self) -> str:
-        """Kernel options of machines with this tag."""
+        """The kernel command-line options for machines with this tag."""
         return self._get("kernel_opts")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server; it changes with the name."""
+        """The API path of the tag. It changes if the tag is renamed."""
         return self._get("resource_uri")
 
 
 class TagUpdate(Model):
-    """How many nodes were changed."""
+    """The number of nodes that a tag update changed."""
 
     __slots__ = ()
 
     @property
     def added(self) -> int:
-        """How many got the tag."""
+        """The number of nodes that the tag was added to."""
         return self._get("added")
 
     @property
     def removed(self) -> int:
-        """How many lost it."""
+        """The number of nodes that the tag was removed from."""
         return self._get("removed")
 
 
 class Tags(Calls):
-    """Tags, by which machines are found and allocated."""
+    """Manages the tags that are used to filter and allocate machines."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Tag]:
-        """All tags.
+        """Lists all tags.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Tags.list", {}, timeout)
 
     @checked
     def get(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> Tag:
-        """The tag of this name.
+        """Gets a tag by name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -96,17 +98,18 @@ class Tags(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Tag:
-        """Creates a tag. Its name has letters, digits, `_` and `-`. Needs an administrator.
+        """Creates a tag. The name can contain letters, digits, `_` and `-`. Requires an administrator.
 
         Args:
-            definition: An `XPath` over what `lshw` tells, e.g. `//node[@id="display"]`.
-            comment: Free text.
-            kernel_opts: Kernel options of machines with this tag.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            definition: An `XPath` expression over `lshw` output, such as `//node[@id="display"]`. MAAS applies the tag
+                automatically to matching machines.
+            comment: A comment on the tag.
+            kernel_opts: The kernel command-line options for machines with this tag.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken.
+            `AlreadyExistsError` if the name is in use.
         """
         return self._client.invoke("Tags.create", {
             "name": name,
@@ -128,15 +131,16 @@ class Tags(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Tag:
-        """Changes a tag. Needs an administrator.
+        """Updates a tag. Requires an administrator.
 
         Args:
-            name: A new name. The tag's address changes with it.
-            definition: An `XPath` over what `lshw` tells. `None` clears it.
-            comment: Free text. `None` clears it.
-            kernel_opts: Kernel options of machines with this tag. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the tag. Renaming also changes its API path.
+            definition: An `XPath` expression over `lshw` output. MAAS applies the tag automatically to matching
+                machines. `None` clears it.
+            comment: A comment on the tag. `None` clears it.
+            kernel_opts: The kernel command-line options for machines with this tag. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -152,10 +156,10 @@ class Tags(Calls):
 
     @checked
     def delete(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a tag; machines lose it. Answers whether there was one. Needs an administrator.
+        """Deletes a tag, which removes it from all nodes. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -174,20 +178,21 @@ class Tags(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> TagUpdate:
-        """Gives a tag to machines and takes it from others, in one call however many they are. Machines that are gone
-        lose it without an error.
+        """Updates which nodes have a tag, for any number of nodes in one call. Removing the tag from a node that no
+        longer exists is not an error.
 
         Args:
-            add: The nodes that get it, by system id.
-            remove: The nodes that lose it, by system id.
-            definition: Only if the tag still has this definition.
-            rack_controller: The rack controller that found it out, by system id.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            add: The system IDs of the nodes to add the tag to.
+            remove: The system IDs of the nodes to remove the tag from.
+            definition: Applies the change only if the tag still has this definition.
+            rack_controller: The system ID of the rack controller that evaluated the tag's definition.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such tag, and if a node is not there that should get it: the error names it,
-                the others have the tag, and `details` has the `answer`. `BadRequestError` if the tag has a definition.
+            `NotFoundError` if the tag does not exist, or a node in `add` does not exist. In the second case, the error
+                names the node, the other nodes are still tagged, and `details` contains the response as `answer`.
+                `BadRequestError` if the tag has a definition.
         """
         return self._client.invoke("Tags.update_nodes", {
             "tag": tag,
@@ -200,10 +205,10 @@ class Tags(Calls):
 
     @checked
     def rebuild(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> None:
-        """Looks again for which machines the definition holds. Needs an administrator.
+        """Re-evaluates a tag's definition against all machines. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -212,10 +217,10 @@ class Tags(Calls):
 
     @checked
     def nodes(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Machine]:
-        """All nodes with this tag, of any kind.
+        """Lists the nodes of any type that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -224,10 +229,10 @@ class Tags(Calls):
 
     @checked
     def machines(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Machine]:
-        """The machines with this tag.
+        """Lists the machines that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -236,10 +241,10 @@ class Tags(Calls):
 
     @checked
     def devices(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Device]:
-        """The devices with this tag.
+        """Lists the devices that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -248,10 +253,10 @@ class Tags(Calls):
 
     @checked
     def rack_controllers(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Controller]:
-        """The rack controllers with this tag.
+        """Lists the rack controllers that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -260,10 +265,10 @@ class Tags(Calls):
 
     @checked
     def region_controllers(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Controller]:
-        """The region controllers with this tag.
+        """Lists the region controllers that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -272,25 +277,25 @@ class Tags(Calls):
 
 
 class AsyncTags(Calls):
-    """Tags, by which machines are found and allocated."""
+    """Manages the tags that are used to filter and allocate machines."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Tag]:
-        """All tags.
+        """Lists all tags.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Tags.list", {}, timeout)
 
     @checked
     async def get(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> Tag:
-        """The tag of this name.
+        """Gets a tag by name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -308,17 +313,18 @@ class AsyncTags(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Tag:
-        """Creates a tag. Its name has letters, digits, `_` and `-`. Needs an administrator.
+        """Creates a tag. The name can contain letters, digits, `_` and `-`. Requires an administrator.
 
         Args:
-            definition: An `XPath` over what `lshw` tells, e.g. `//node[@id="display"]`.
-            comment: Free text.
-            kernel_opts: Kernel options of machines with this tag.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            definition: An `XPath` expression over `lshw` output, such as `//node[@id="display"]`. MAAS applies the tag
+                automatically to matching machines.
+            comment: A comment on the tag.
+            kernel_opts: The kernel command-line options for machines with this tag.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken.
+            `AlreadyExistsError` if the name is in use.
         """
         return await self._client.invoke("Tags.create", {
             "name": name,
@@ -340,15 +346,16 @@ class AsyncTags(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Tag:
-        """Changes a tag. Needs an administrator.
+        """Updates a tag. Requires an administrator.
 
         Args:
-            name: A new name. The tag's address changes with it.
-            definition: An `XPath` over what `lshw` tells. `None` clears it.
-            comment: Free text. `None` clears it.
-            kernel_opts: Kernel options of machines with this tag. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the tag. Renaming also changes its API path.
+            definition: An `XPath` expression over `lshw` output. MAAS applies the tag automatically to matching
+                machines. `None` clears it.
+            comment: A comment on the tag. `None` clears it.
+            kernel_opts: The kernel command-line options for machines with this tag. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -364,10 +371,10 @@ class AsyncTags(Calls):
 
     @checked
     async def delete(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a tag; machines lose it. Answers whether there was one. Needs an administrator.
+        """Deletes a tag, which removes it from all nodes. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -386,20 +393,21 @@ class AsyncTags(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> TagUpdate:
-        """Gives a tag to machines and takes it from others, in one call however many they are. Machines that are gone
-        lose it without an error.
+        """Updates which nodes have a tag, for any number of nodes in one call. Removing the tag from a node that no
+        longer exists is not an error.
 
         Args:
-            add: The nodes that get it, by system id.
-            remove: The nodes that lose it, by system id.
-            definition: Only if the tag still has this definition.
-            rack_controller: The rack controller that found it out, by system id.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            add: The system IDs of the nodes to add the tag to.
+            remove: The system IDs of the nodes to remove the tag from.
+            definition: Applies the change only if the tag still has this definition.
+            rack_controller: The system ID of the rack controller that evaluated the tag's definition.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such tag, and if a node is not there that should get it: the error names it,
-                the others have the tag, and `details` has the `answer`. `BadRequestError` if the tag has a definition.
+            `NotFoundError` if the tag does not exist, or a node in `add` does not exist. In the second case, the error
+                names the node, the other nodes are still tagged, and `details` contains the response as `answer`.
+                `BadRequestError` if the tag has a definition.
         """
         return await self._client.invoke("Tags.update_nodes", {
             "tag": tag,
@@ -412,10 +420,10 @@ class AsyncTags(Calls):
 
     @checked
     async def rebuild(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> None:
-        """Looks again for which machines the definition holds. Needs an administrator.
+        """Re-evaluates a tag's definition against all machines. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -424,10 +432,10 @@ class AsyncTags(Calls):
 
     @checked
     async def nodes(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Machine]:
-        """All nodes with this tag, of any kind.
+        """Lists the nodes of any type that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -436,10 +444,10 @@ class AsyncTags(Calls):
 
     @checked
     async def machines(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Machine]:
-        """The machines with this tag.
+        """Lists the machines that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -448,10 +456,10 @@ class AsyncTags(Calls):
 
     @checked
     async def devices(self, tag: str | Tag, *, timeout: float | timedelta | None = None) -> List[maas.Device]:
-        """The devices with this tag.
+        """Lists the devices that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -465,10 +473,10 @@ class AsyncTags(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[maas.Controller]:
-        """The rack controllers with this tag.
+        """Lists the rack controllers that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.
@@ -482,10 +490,10 @@ class AsyncTags(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> List[maas.Controller]:
-        """The region controllers with this tag.
+        """Lists the region controllers that have this tag.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag.

@@ -13,18 +13,18 @@ from .._native import List, Secret
 
 
 class User(Model):
-    """A user of the server."""
+    """A MAAS user account."""
 
     __slots__ = ()
 
     @property
     def username(self) -> str:
-        """The unique name."""
+        """The unique username."""
         return self._get("username")
 
     @property
     def email(self) -> str:
-        """The mail address."""
+        """The user's email address."""
         return self._get("email")
 
     @property
@@ -34,35 +34,35 @@ class User(Model):
 
     @property
     def is_local(self) -> bool:
-        """Whether the server itself knows the user, rather than an identity provider."""
+        """Whether this is a local MAAS account rather than one from an external identity provider."""
         return self._get("is_local")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the user."""
         return self._get("resource_uri")
 
 
 class Users(Calls):
-    """Users."""
+    """Manages MAAS user accounts."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[User]:
-        """All users.
+        """Lists all users.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Users.list", {}, timeout)
 
     @checked
     def get(self, username: str | maas.GroupMember | User, *, timeout: float | timedelta | None = None) -> User:
-        """The user of this name.
+        """Gets a user by username.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -84,11 +84,11 @@ class Users(Calls):
 
         Args:
             is_superuser: Whether the user is an administrator.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken, `ForbiddenError` to anybody but an administrator.
+            `AlreadyExistsError` if the username is in use. `ForbiddenError` if you are not an admin.
         """
         return self._client.invoke("Users.create", {
             "username": username,
@@ -106,14 +106,14 @@ class Users(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a user; one that does not exist is no error to MAAS. What the user has goes to
-        `transfer_resources_to`. Needs an administrator.
+        """Deletes a user. Succeeds even if the user does not exist. Set `transfer_resources_to` to transfer the user's
+        resources to another user. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the user still has machines or other things, or is yourself.
+            `BadRequestError` if the user still owns machines or other resources, or if you try to delete yourself.
         """
         self._client.invoke("Users.delete", {
             "username": username,
@@ -122,25 +122,25 @@ class Users(Calls):
 
 
 class AsyncUsers(Calls):
-    """Users."""
+    """Manages MAAS user accounts."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[User]:
-        """All users.
+        """Lists all users.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Users.list", {}, timeout)
 
     @checked
     async def get(self, username: str | maas.GroupMember | User, *, timeout: float | timedelta | None = None) -> User:
-        """The user of this name.
+        """Gets a user by username.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -162,11 +162,11 @@ class AsyncUsers(Calls):
 
         Args:
             is_superuser: Whether the user is an administrator.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken, `ForbiddenError` to anybody but an administrator.
+            `AlreadyExistsError` if the username is in use. `ForbiddenError` if you are not an admin.
         """
         return await self._client.invoke("Users.create", {
             "username": username,
@@ -184,14 +184,14 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a user; one that does not exist is no error to MAAS. What the user has goes to
-        `transfer_resources_to`. Needs an administrator.
+        """Deletes a user. Succeeds even if the user does not exist. Set `transfer_resources_to` to transfer the user's
+        resources to another user. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the user still has machines or other things, or is yourself.
+            `BadRequestError` if the user still owns machines or other resources, or if you try to delete yourself.
         """
         await self._client.invoke("Users.delete", {
             "username": username,

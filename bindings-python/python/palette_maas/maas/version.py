@@ -7,21 +7,21 @@ from .._model import Model
 
 
 class Version(Model):
-    """What the server says of itself."""
+    """The version and capabilities of a MAAS server."""
 
     __slots__ = ()
 
     @property
     def version(self) -> str:
-        """The version, e.g. `3.7.3`."""
+        """The MAAS version, such as `3.7.3`."""
         return self._get("version")
 
     @property
     def subversion(self) -> str:
-        """The rest of the version, e.g. a build."""
+        """Additional version information, such as the build."""
         return self._get("subversion")
 
     @property
     def capabilities(self) -> list[str]:
-        """What the server can do, by name."""
+        """The names of the capabilities that this MAAS server supports."""
         return self._get("capabilities")

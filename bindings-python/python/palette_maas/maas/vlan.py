@@ -19,17 +19,17 @@ class Vlan(Model):
 
     @property
     def id(self) -> int:
-        """The number in MAAS; the default VLANs begin at 5001."""
+        """The MAAS database ID of the VLAN, which is not its VID. IDs of default VLANs start at 5001."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the VLAN."""
         return self._get("name")
 
     @property
     def vid(self) -> int:
-        """The tag on the wire; 0 is untagged."""
+        """The 802.1Q VLAN ID (VID). 0 means untagged."""
         return self._get("vid")
 
     @property
@@ -39,52 +39,52 @@ class Vlan(Model):
 
     @property
     def fabric_id(self) -> int:
-        """The fabric's number."""
+        """The ID of the fabric."""
         return self._get("fabric_id")
 
     @property
     def mtu(self) -> int:
-        """The largest packet, in bytes."""
+        """The MTU, in bytes."""
         return self._get("mtu")
 
     @property
     def dhcp_on(self) -> bool:
-        """Whether MAAS serves DHCP here."""
+        """Whether MAAS provides DHCP on this VLAN."""
         return self._get("dhcp_on")
 
     @property
     def external_dhcp(self) -> str | None:
-        """The address of a DHCP server that is not MAAS's."""
+        """The IP address of an external DHCP server on this VLAN, if any."""
         return self._get("external_dhcp")
 
     @property
     def relay_vlan(self) -> Any | None:
-        """The VLAN to which DHCP is relayed. Older servers send an incomplete object."""
+        """The VLAN that DHCP requests are relayed to. Older MAAS versions return only some of its fields."""
         return self._get("relay_vlan")
 
     @property
     def primary_rack(self) -> str | None:
-        """The system id of the first rack controller for DHCP."""
+        """The system ID of the primary rack controller for DHCP."""
         return self._get("primary_rack")
 
     @property
     def secondary_rack(self) -> str | None:
-        """The system id of the second rack controller for DHCP."""
+        """The system ID of the secondary rack controller for DHCP."""
         return self._get("secondary_rack")
 
     @property
     def space(self) -> str | None:
-        """The space's name, or `undefined`."""
+        """The name of the space, or `undefined` if the VLAN is in no space."""
         return self._get("space")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the VLAN."""
         return self._get("resource_uri")
 
 
 class Vlans(Handle):
-    """The VLANs of a fabric, which is named by its number or its name. One is named by its tag on the wire or its name."""
+    """Manages the VLANs of a fabric. Identify the fabric by ID or name, and a VLAN by VID or name."""
 
     __slots__ = ()
 
@@ -92,15 +92,15 @@ class Vlans(Handle):
 
     @property
     def fabric(self) -> str:
-        """The key of the `Fabric`."""
+        """The identifier of the `Fabric`."""
         return self._keys["fabric"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Vlan]:
-        """All VLANs of the fabric.
+        """Lists all VLANs of the fabric.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vlan.
@@ -109,10 +109,10 @@ class Vlans(Handle):
 
     @checked
     def get(self, vlan: int | str | Vlan, *, timeout: float | timedelta | None = None) -> Vlan:
-        """One VLAN.
+        """Gets a VLAN.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vlan.
@@ -131,18 +131,18 @@ class Vlans(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Vlan:
-        """Creates a VLAN with this tag on the wire: 1 to 4094. Needs an administrator.
+        """Creates a VLAN with a VID from 1 to 4094. Requires an administrator.
 
         Args:
-            name: The name. Default: the tag.
-            description: Free text.
-            mtu: The largest packet, in bytes: 552 to 65535. Default 1500.
-            space: The space, by name or number.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the VLAN. Default: its VID.
+            description: A description of the VLAN.
+            mtu: The MTU, in bytes, from 552 to 65535. Default: 1500.
+            space: The name or ID of the space.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the fabric has one with this tag.
+            `BadRequestError` if the fabric already has a VLAN with this VID.
         """
         return self._client.invoke("Vlans.create", {
             "fabric": self.fabric,
@@ -172,25 +172,25 @@ class Vlans(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Vlan:
-        """Changes a VLAN. Needs an administrator.
+        """Updates a VLAN. Requires admin permissions.
 
         Args:
-            name: A new name.
-            description: Free text. `None` clears it.
-            vid: Another tag on the wire.
-            to_fabric: The number of another fabric, to which it moves.
-            mtu: The largest packet, in bytes: 552 to 65535.
-            dhcp_on: Whether MAAS serves DHCP here. It needs a dynamic range and a rack controller.
-            primary_rack: The first rack controller for DHCP, by system id. `None` clears it.
-            secondary_rack: The second rack controller for DHCP, by system id. `None` clears it.
-            relay_vlan: The number of the VLAN to which DHCP is relayed. `None` clears it.
-            space: The space, by name or number. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VLAN.
+            description: A description of the VLAN. `None` clears it.
+            vid: The new 802.1Q VLAN ID (VID).
+            to_fabric: The ID of the fabric to move the VLAN to.
+            mtu: The MTU, in bytes, from 552 to 65535.
+            dhcp_on: Whether MAAS provides DHCP on this VLAN. Requires a dynamic IP range and a rack controller.
+            primary_rack: The system ID of the primary rack controller for DHCP. `None` clears it.
+            secondary_rack: The system ID of the secondary rack controller for DHCP. `None` clears it.
+            relay_vlan: The MAAS ID of the VLAN to relay DHCP requests to. `None` clears it.
+            space: The name or ID of the space. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such VLAN, `BadRequestError` for what MAAS refuses, such as DHCP without a
-                dynamic range.
+            `NotFoundError` if the VLAN does not exist. `BadRequestError` if MAAS rejects the change, such as enabling
+                DHCP without a dynamic range.
         """
         return self._client.invoke("Vlans.update", {
             "fabric": self.fabric,
@@ -210,10 +210,10 @@ class Vlans(Handle):
 
     @checked
     def delete(self, vlan: int | str | Vlan, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a VLAN. Answers whether there was one. Needs an administrator.
+        """Deletes a VLAN. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for the fabric's default VLAN.
@@ -222,7 +222,7 @@ class Vlans(Handle):
 
 
 class AsyncVlans(Handle):
-    """The VLANs of a fabric, which is named by its number or its name. One is named by its tag on the wire or its name."""
+    """Manages the VLANs of a fabric. Identify the fabric by ID or name, and a VLAN by VID or name."""
 
     __slots__ = ()
 
@@ -230,15 +230,15 @@ class AsyncVlans(Handle):
 
     @property
     def fabric(self) -> str:
-        """The key of the `Fabric`."""
+        """The identifier of the `Fabric`."""
         return self._keys["fabric"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Vlan]:
-        """All VLANs of the fabric.
+        """Lists all VLANs of the fabric.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vlan.
@@ -247,10 +247,10 @@ class AsyncVlans(Handle):
 
     @checked
     async def get(self, vlan: int | str | Vlan, *, timeout: float | timedelta | None = None) -> Vlan:
-        """One VLAN.
+        """Gets a VLAN.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vlan.
@@ -269,18 +269,18 @@ class AsyncVlans(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Vlan:
-        """Creates a VLAN with this tag on the wire: 1 to 4094. Needs an administrator.
+        """Creates a VLAN with a VID from 1 to 4094. Requires an administrator.
 
         Args:
-            name: The name. Default: the tag.
-            description: Free text.
-            mtu: The largest packet, in bytes: 552 to 65535. Default 1500.
-            space: The space, by name or number.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the VLAN. Default: its VID.
+            description: A description of the VLAN.
+            mtu: The MTU, in bytes, from 552 to 65535. Default: 1500.
+            space: The name or ID of the space.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the fabric has one with this tag.
+            `BadRequestError` if the fabric already has a VLAN with this VID.
         """
         return await self._client.invoke("Vlans.create", {
             "fabric": self.fabric,
@@ -310,25 +310,25 @@ class AsyncVlans(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Vlan:
-        """Changes a VLAN. Needs an administrator.
+        """Updates a VLAN. Requires admin permissions.
 
         Args:
-            name: A new name.
-            description: Free text. `None` clears it.
-            vid: Another tag on the wire.
-            to_fabric: The number of another fabric, to which it moves.
-            mtu: The largest packet, in bytes: 552 to 65535.
-            dhcp_on: Whether MAAS serves DHCP here. It needs a dynamic range and a rack controller.
-            primary_rack: The first rack controller for DHCP, by system id. `None` clears it.
-            secondary_rack: The second rack controller for DHCP, by system id. `None` clears it.
-            relay_vlan: The number of the VLAN to which DHCP is relayed. `None` clears it.
-            space: The space, by name or number. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VLAN.
+            description: A description of the VLAN. `None` clears it.
+            vid: The new 802.1Q VLAN ID (VID).
+            to_fabric: The ID of the fabric to move the VLAN to.
+            mtu: The MTU, in bytes, from 552 to 65535.
+            dhcp_on: Whether MAAS provides DHCP on this VLAN. Requires a dynamic IP range and a rack controller.
+            primary_rack: The system ID of the primary rack controller for DHCP. `None` clears it.
+            secondary_rack: The system ID of the secondary rack controller for DHCP. `None` clears it.
+            relay_vlan: The MAAS ID of the VLAN to relay DHCP requests to. `None` clears it.
+            space: The name or ID of the space. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such VLAN, `BadRequestError` for what MAAS refuses, such as DHCP without a
-                dynamic range.
+            `NotFoundError` if the VLAN does not exist. `BadRequestError` if MAAS rejects the change, such as enabling
+                DHCP without a dynamic range.
         """
         return await self._client.invoke("Vlans.update", {
             "fabric": self.fabric,
@@ -348,10 +348,10 @@ class AsyncVlans(Handle):
 
     @checked
     async def delete(self, vlan: int | str | Vlan, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a VLAN. Answers whether there was one. Needs an administrator.
+        """Deletes a VLAN. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for the fabric's default VLAN.

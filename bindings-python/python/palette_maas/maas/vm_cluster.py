@@ -19,12 +19,12 @@ class VmCluster(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the VM cluster."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the VM cluster."""
         return self._get("name")
 
     @property
@@ -39,81 +39,81 @@ class VmCluster(Model):
 
     @property
     def vmhost_count(self) -> int:
-        """How many hosts it has."""
+        """The number of VM hosts in the cluster."""
         return self._get("vmhost_count")
 
     @property
     def vm_count(self) -> int:
-        """How many virtual machines run on them."""
+        """The number of virtual machines in the cluster."""
         return self._get("vm_count")
 
     @property
     def total(self) -> VmClusterResources:
-        """All it has."""
+        """The total resources of the VM cluster."""
         return self._get("total")
 
     @property
     def used(self) -> VmClusterResources:
-        """What its machines have."""
+        """The resources that virtual machines are using."""
         return self._get("used")
 
     @property
     def available(self) -> VmClusterResources:
-        """What is left."""
+        """The resources that are still available."""
         return self._get("available")
 
     @property
     def hosts(self) -> list[maas.Reference]:
-        """Its hosts."""
+        """The VM hosts in the cluster."""
         return self._get("hosts")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server; without a slash at the end."""
+        """The API path of the VM cluster, without a trailing slash."""
         return self._get("resource_uri")
 
 
 class VmClusterResources(Model):
-    """Processors, memory and storage of a cluster."""
+    """The CPU, memory and storage resources of a VM cluster."""
 
     __slots__ = ()
 
     @property
     def cores(self) -> int:
-        """Processor cores."""
+        """The number of CPU cores."""
         return self._get("cores")
 
     @property
     def memory(self) -> int:
-        """Memory, in MiB."""
+        """The amount of memory, in MiB."""
         return self._get("memory")
 
     @property
     def storage(self) -> int:
-        """Storage, in bytes."""
+        """The amount of storage, in bytes."""
         return self._get("storage")
 
 
 class VmClusters(Calls):
-    """Clusters of LXD hosts. MAAS 4 has none any more."""
+    """Manages clusters of LXD hosts. Not available in MAAS 4."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[VmCluster]:
-        """All clusters. Only versions 3.1 to 3.8 know it.
+        """Lists all VM clusters. Supported in versions 3.1 to 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("VmClusters.list", {}, timeout)
 
     @checked
     def get(self, vm_cluster: int | VmCluster, *, timeout: float | timedelta | None = None) -> VmCluster:
-        """One cluster. Only versions 3.1 to 3.8 know it.
+        """Gets a VM cluster. Supported in versions 3.1 to 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm cluster.
@@ -131,14 +131,14 @@ class VmClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmCluster:
-        """Changes a cluster. Needs an administrator. Only versions 3.1 to 3.8 know it.
+        """Updates a VM cluster. Requires an administrator. Supported in versions 3.1 to 3.8.
 
         Args:
-            name: A new name.
-            pool: The resource pool of its machines, by name.
-            zone: The availability zone, by name.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VM cluster.
+            pool: The name of the resource pool for the VM cluster's virtual machines.
+            zone: The name of the availability zone.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm cluster.
@@ -159,11 +159,11 @@ class VmClusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a cluster; with `decompose` its machines are deleted too. Answers whether there was one. Needs an
-        administrator. Only versions 3.1 to 3.8 know it.
+        """Removes a VM cluster from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it
+        existed. Requires an administrator. Supported in versions 3.1 to 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm cluster.
@@ -172,25 +172,25 @@ class VmClusters(Calls):
 
 
 class AsyncVmClusters(Calls):
-    """Clusters of LXD hosts. MAAS 4 has none any more."""
+    """Manages clusters of LXD hosts. Not available in MAAS 4."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[VmCluster]:
-        """All clusters. Only versions 3.1 to 3.8 know it.
+        """Lists all VM clusters. Supported in versions 3.1 to 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("VmClusters.list", {}, timeout)
 
     @checked
     async def get(self, vm_cluster: int | VmCluster, *, timeout: float | timedelta | None = None) -> VmCluster:
-        """One cluster. Only versions 3.1 to 3.8 know it.
+        """Gets a VM cluster. Supported in versions 3.1 to 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm cluster.
@@ -208,14 +208,14 @@ class AsyncVmClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmCluster:
-        """Changes a cluster. Needs an administrator. Only versions 3.1 to 3.8 know it.
+        """Updates a VM cluster. Requires an administrator. Supported in versions 3.1 to 3.8.
 
         Args:
-            name: A new name.
-            pool: The resource pool of its machines, by name.
-            zone: The availability zone, by name.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VM cluster.
+            pool: The name of the resource pool for the VM cluster's virtual machines.
+            zone: The name of the availability zone.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm cluster.
@@ -236,11 +236,11 @@ class AsyncVmClusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a cluster; with `decompose` its machines are deleted too. Answers whether there was one. Needs an
-        administrator. Only versions 3.1 to 3.8 know it.
+        """Removes a VM cluster from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it
+        existed. Requires an administrator. Supported in versions 3.1 to 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm cluster.

@@ -13,98 +13,98 @@ from .._native import List, Secret
 
 
 class VmHost(Model):
-    """A VM host: a machine on which MAAS composes virtual ones."""
+    """A VM host: an LXD or libvirt host on which MAAS composes virtual machines."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the VM host."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the VM host."""
         return self._get("name")
 
     @property
     def kind(self) -> str:
-        """`lxd` or `virsh`."""
+        """The VM host type: `lxd` or `virsh`."""
         return self._get("kind")
 
     @property
     def version(self) -> str:
-        """The version of that."""
+        """The version of LXD or libvirt on the host."""
         return self._get("version")
 
     @property
     def capabilities(self) -> list[str]:
-        """What it can do, e.g. `composable`, `over_commit`."""
+        """The capabilities of the VM host, such as `composable` or `over_commit`."""
         return self._get("capabilities")
 
     @property
     def architectures(self) -> list[str]:
-        """The architectures of its machines."""
+        """The architectures that the VM host supports."""
         return self._get("architectures")
 
     @property
     def tags(self) -> list[str]:
-        """Tags."""
+        """The tags of the VM host."""
         return self._get("tags")
 
     @property
     def host(self) -> maas.Reference | None:
-        """The machine that it is."""
+        """The MAAS machine that acts as the VM host."""
         return self._get("host")
 
     @property
     def zone(self) -> maas.Zone | None:
-        """The availability zone."""
+        """The availability zone of the VM host."""
         return self._get("zone")
 
     @property
     def pool(self) -> maas.ResourcePool | None:
-        """The resource pool of its machines."""
+        """The resource pool for the host's virtual machines."""
         return self._get("pool")
 
     @property
     def total(self) -> VmHostResources:
-        """All it has."""
+        """The total resources of the VM host."""
         return self._get("total")
 
     @property
     def used(self) -> VmHostResources:
-        """What its machines have."""
+        """The resources that virtual machines are using."""
         return self._get("used")
 
     @property
     def available(self) -> VmHostResources:
-        """What is left."""
+        """The resources that are still available."""
         return self._get("available")
 
     @property
     def storage_pools(self) -> list[VmHostStoragePool]:
-        """Where it keeps the disks of its machines."""
+        """The storage pools that hold the VM disks."""
         return self._get("storage_pools")
 
     @property
     def cpu_over_commit_ratio(self) -> float:
-        """How many cores machines may have for each that is there."""
+        """The CPU overcommit ratio: virtual cores allowed per physical core."""
         return self._get("cpu_over_commit_ratio")
 
     @property
     def memory_over_commit_ratio(self) -> float:
-        """How much memory machines may have for each MiB that is there."""
+        """The memory overcommit ratio: VM memory allowed per unit of physical memory."""
         return self._get("memory_over_commit_ratio")
 
     @property
     def default_macvlan_mode(self) -> str | None:
-        """How macvlan cards of its machines are connected, e.g. `bridge`."""
+        """The default macvlan mode for VM interfaces, such as `bridge`."""
         return self._get("default_macvlan_mode")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the VM host."""
         return self._get("resource_uri")
 
     @other_name
@@ -114,69 +114,69 @@ class VmHost(Model):
 
 
 class VmHostResources(Model):
-    """Processors, memory and storage of a VM host."""
+    """The CPU, memory and storage resources of a VM host."""
 
     __slots__ = ()
 
     @property
     def cores(self) -> int:
-        """Processor cores."""
+        """The number of CPU cores."""
         return self._get("cores")
 
     @property
     def memory(self) -> int:
-        """Memory, in MiB."""
+        """The amount of memory, in MiB."""
         return self._get("memory")
 
     @property
     def local_storage(self) -> int:
-        """Storage, in bytes."""
+        """The amount of storage, in bytes."""
         return self._get("local_storage")
 
 
 class VmHostStoragePool(Model):
-    """Where a VM host keeps the disks of its machines."""
+    """A storage pool that holds the VM disks on a VM host."""
 
     __slots__ = ()
 
     @property
     def id(self) -> str:
-        """The key."""
+        """The ID of the storage pool."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the storage pool."""
         return self._get("name")
 
     @property
     def kind(self) -> str:
-        """The type, e.g. `dir`, `lvm`, `zfs`."""
+        """The storage pool type, such as `dir`, `lvm` or `zfs`."""
         return self._get("kind")
 
     @property
     def path(self) -> str:
-        """Its path on the host."""
+        """The path of the storage pool on the host."""
         return self._get("path")
 
     @property
     def total(self) -> int:
-        """The size, in bytes."""
+        """The size of the storage pool, in bytes."""
         return self._get("total")
 
     @property
     def used(self) -> int:
-        """What is used, in bytes."""
+        """The used space, in bytes."""
         return self._get("used")
 
     @property
     def available(self) -> int:
-        """What is left, in bytes."""
+        """The free space, in bytes."""
         return self._get("available")
 
     @property
     def default(self) -> bool:
-        """Whether new disks come here."""
+        """Whether this is the default storage pool for new disks."""
         return self._get("default")
 
     @other_name
@@ -186,25 +186,25 @@ class VmHostStoragePool(Model):
 
 
 class VmHosts(Calls):
-    """VM hosts: machines on which MAAS composes virtual ones. MAAS 4 has none any more."""
+    """Manages VM hosts, on which MAAS composes virtual machines. Not available in MAAS 4."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[VmHost]:
-        """All VM hosts. Only versions up to 3.8 know it.
+        """Lists all VM hosts. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("VmHosts.list", {}, timeout)
 
     @checked
     def get(self, vm_host: int | VmHost, *, timeout: float | timedelta | None = None) -> VmHost:
-        """One VM host. Only versions up to 3.8 know it.
+        """Gets a VM host. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -229,23 +229,24 @@ class VmHosts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmHost:
-        """Adds a VM host: `lxd` or `virsh`, with its address. Needs an administrator. Only versions up to 3.8 know it.
+        """Registers an `lxd` or `virsh` VM host at the given address. Requires an administrator. Supported up to
+        version 3.8.
 
         Args:
-            power_user: The user who logs in; `virsh` only.
-            power_pass: The password of that, or LXD's trust password.
-            name: The name. Default: one that MAAS invents.
-            zone: The availability zone, by name.
-            pool: The resource pool of its machines, by name.
-            tags: Tags.
+            power_user: The username for connecting to the host. `virsh` only.
+            power_pass: The password for `virsh`, or the trust password for LXD.
+            name: The name of the VM host. Default: a name generated by MAAS.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool for the VM host's virtual machines.
+            tags: The tags of the VM host.
             project: The LXD project. Default: `default`.
-            certificate: The certificate for LXD, in PEM.
-            key: The private key of that, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            certificate: The PEM-encoded client certificate for LXD.
+            key: The PEM-encoded private key of the client certificate.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if no rack controller reaches it.
+            `UnavailableError` if no rack controller can reach the host.
         """
         return self._client.invoke("VmHosts.create", {
             "kind": kind,
@@ -280,22 +281,21 @@ class VmHosts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmHost:
-        """Changes a VM host. Needs an administrator. Only versions up to 3.8 know it.
+        """Updates a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            name: A new name.
-            zone: The availability zone, by name.
-            pool: The resource pool of its machines, by name.
-            tags: Tags.
-            cpu_over_commit_ratio: How many cores machines may have for each that is there: 0 to 10.
-            memory_over_commit_ratio: How much memory machines may have for each MiB that is there: 0 to 10.
-            default_storage_pool: The storage pool to which new disks come.
-            default_macvlan_mode: How macvlan cards of its machines are connected: `bridge`, `passthru`, `private` or
-                `vepa`.
-            power_address: The address.
-            power_pass: The password.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VM host.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool for the VM host's virtual machines.
+            tags: The tags of the VM host.
+            cpu_over_commit_ratio: The CPU overcommit ratio (virtual cores per physical core), from 0 to 10.
+            memory_over_commit_ratio: The memory overcommit ratio (VM memory per unit of physical memory), from 0 to 10.
+            default_storage_pool: The default storage pool for new disks.
+            default_macvlan_mode: The default macvlan mode for VM interfaces: `bridge`, `passthru`, `private` or `vepa`.
+            power_address: The address that MAAS uses to connect to the VM host.
+            power_pass: The password for connecting to the VM host.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -323,11 +323,11 @@ class VmHosts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a VM host; with `decompose` its machines are deleted too. Answers whether there was one. Needs an
-        administrator. Only versions up to 3.8 know it.
+        """Removes a VM host from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it existed.
+        Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -336,10 +336,11 @@ class VmHosts(Calls):
 
     @checked
     def parameters(self, vm_host: int | VmHost, *, timeout: float | timedelta | None = None) -> Secret[dict[str, Any]]:
-        """Its address and credentials, passwords included. Needs an administrator. Only versions up to 3.8 know it.
+        """Gets the address and credentials of a VM host, including passwords. Requires an administrator. Supported up
+        to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -366,26 +367,27 @@ class VmHosts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> maas.Reference:
-        """Composes a virtual machine; it is commissioned then. Needs an administrator. Only versions up to 3.8 know it.
+        """Composes a virtual machine on a VM host. MAAS then commissions it. Requires an administrator. Supported up to
+        version 3.8.
 
         Args:
-            hostname: The name. Default: one that MAAS invents.
-            cores: Processor cores. Default 1.
-            pinned_cores: The numbers of the host's cores that only it gets, instead of `cores`.
-            min_cpu_speed_mhz: The least speed of the processor, in MHz.
-            memory_mib: Memory, in MiB. Default 1024.
-            hugepages_backed: Whether its memory is of huge pages.
-            architecture: The architecture, e.g. `amd64/generic`.
-            storage: Disks with sizes in GB, e.g. `root:20(pool),data:100`.
-            interfaces: Interfaces with these properties, e.g. `eth0:space=dmz`.
-            domain: The number of the DNS domain.
-            zone: The number of the availability zone.
-            pool: The number of the resource pool.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname of the virtual machine. Default: a name generated by MAAS.
+            cores: The number of CPU cores. Default: 1.
+            pinned_cores: The indexes of the host cores to pin the VM to. An alternative to `cores`.
+            min_cpu_speed_mhz: Minimum CPU speed, in MHz.
+            memory_mib: The amount of memory, in MiB. Default: 1024.
+            hugepages_backed: Whether to back the VM's memory with huge pages.
+            architecture: The architecture, such as `amd64/generic`.
+            storage: The disks to create, with sizes in GB, such as `root:20(pool),data:100`.
+            interfaces: The interfaces to create, as constraints such as `eth0:space=dmz`.
+            domain: The ID of the DNS domain.
+            zone: The ID of the availability zone.
+            pool: The ID of the resource pool.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is not so much left.
+            `BadRequestError` if the host does not have enough free resources.
         """
         return self._client.invoke("VmHosts.compose", {
             "vm_host": vm_host,
@@ -406,22 +408,22 @@ class VmHosts(Calls):
 
     @checked
     def refresh(self, vm_host: int | VmHost, *, timeout: float | timedelta | None = None) -> VmHost:
-        """Looks again at what it has. Needs an administrator. Only versions up to 3.8 know it.
+        """Refreshes the resource information of a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if no rack controller reaches it.
+            `UnavailableError` if no rack controller can reach the host.
         """
         return self._client.invoke("VmHosts.refresh", {"vm_host": vm_host}, timeout)
 
     @checked
     def add_tag(self, vm_host: int | VmHost, tag: str, *, timeout: float | timedelta | None = None) -> VmHost:
-        """Adds a tag. Needs an administrator. Only versions up to 3.8 know it.
+        """Adds a tag to a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -430,10 +432,10 @@ class VmHosts(Calls):
 
     @checked
     def remove_tag(self, vm_host: int | VmHost, tag: str, *, timeout: float | timedelta | None = None) -> VmHost:
-        """Removes a tag. Needs an administrator. Only versions up to 3.8 know it.
+        """Removes a tag from a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -442,25 +444,25 @@ class VmHosts(Calls):
 
 
 class AsyncVmHosts(Calls):
-    """VM hosts: machines on which MAAS composes virtual ones. MAAS 4 has none any more."""
+    """Manages VM hosts, on which MAAS composes virtual machines. Not available in MAAS 4."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[VmHost]:
-        """All VM hosts. Only versions up to 3.8 know it.
+        """Lists all VM hosts. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("VmHosts.list", {}, timeout)
 
     @checked
     async def get(self, vm_host: int | VmHost, *, timeout: float | timedelta | None = None) -> VmHost:
-        """One VM host. Only versions up to 3.8 know it.
+        """Gets a VM host. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -485,23 +487,24 @@ class AsyncVmHosts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmHost:
-        """Adds a VM host: `lxd` or `virsh`, with its address. Needs an administrator. Only versions up to 3.8 know it.
+        """Registers an `lxd` or `virsh` VM host at the given address. Requires an administrator. Supported up to
+        version 3.8.
 
         Args:
-            power_user: The user who logs in; `virsh` only.
-            power_pass: The password of that, or LXD's trust password.
-            name: The name. Default: one that MAAS invents.
-            zone: The availability zone, by name.
-            pool: The resource pool of its machines, by name.
-            tags: Tags.
+            power_user: The username for connecting to the host. `virsh` only.
+            power_pass: The password for `virsh`, or the trust password for LXD.
+            name: The name of the VM host. Default: a name generated by MAAS.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool for the VM host's virtual machines.
+            tags: The tags of the VM host.
             project: The LXD project. Default: `default`.
-            certificate: The certificate for LXD, in PEM.
-            key: The private key of that, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            certificate: The PEM-encoded client certificate for LXD.
+            key: The PEM-encoded private key of the client certificate.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if no rack controller reaches it.
+            `UnavailableError` if no rack controller can reach the host.
         """
         return await self._client.invoke("VmHosts.create", {
             "kind": kind,
@@ -536,22 +539,21 @@ class AsyncVmHosts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmHost:
-        """Changes a VM host. Needs an administrator. Only versions up to 3.8 know it.
+        """Updates a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            name: A new name.
-            zone: The availability zone, by name.
-            pool: The resource pool of its machines, by name.
-            tags: Tags.
-            cpu_over_commit_ratio: How many cores machines may have for each that is there: 0 to 10.
-            memory_over_commit_ratio: How much memory machines may have for each MiB that is there: 0 to 10.
-            default_storage_pool: The storage pool to which new disks come.
-            default_macvlan_mode: How macvlan cards of its machines are connected: `bridge`, `passthru`, `private` or
-                `vepa`.
-            power_address: The address.
-            power_pass: The password.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VM host.
+            zone: The name of the availability zone.
+            pool: The name of the resource pool for the VM host's virtual machines.
+            tags: The tags of the VM host.
+            cpu_over_commit_ratio: The CPU overcommit ratio (virtual cores per physical core), from 0 to 10.
+            memory_over_commit_ratio: The memory overcommit ratio (VM memory per unit of physical memory), from 0 to 10.
+            default_storage_pool: The default storage pool for new disks.
+            default_macvlan_mode: The default macvlan mode for VM interfaces: `bridge`, `passthru`, `private` or `vepa`.
+            power_address: The address that MAAS uses to connect to the VM host.
+            power_pass: The password for connecting to the VM host.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -579,11 +581,11 @@ class AsyncVmHosts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Forgets a VM host; with `decompose` its machines are deleted too. Answers whether there was one. Needs an
-        administrator. Only versions up to 3.8 know it.
+        """Removes a VM host from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it existed.
+        Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -597,10 +599,11 @@ class AsyncVmHosts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[dict[str, Any]]:
-        """Its address and credentials, passwords included. Needs an administrator. Only versions up to 3.8 know it.
+        """Gets the address and credentials of a VM host, including passwords. Requires an administrator. Supported up
+        to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -627,26 +630,27 @@ class AsyncVmHosts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> maas.Reference:
-        """Composes a virtual machine; it is commissioned then. Needs an administrator. Only versions up to 3.8 know it.
+        """Composes a virtual machine on a VM host. MAAS then commissions it. Requires an administrator. Supported up to
+        version 3.8.
 
         Args:
-            hostname: The name. Default: one that MAAS invents.
-            cores: Processor cores. Default 1.
-            pinned_cores: The numbers of the host's cores that only it gets, instead of `cores`.
-            min_cpu_speed_mhz: The least speed of the processor, in MHz.
-            memory_mib: Memory, in MiB. Default 1024.
-            hugepages_backed: Whether its memory is of huge pages.
-            architecture: The architecture, e.g. `amd64/generic`.
-            storage: Disks with sizes in GB, e.g. `root:20(pool),data:100`.
-            interfaces: Interfaces with these properties, e.g. `eth0:space=dmz`.
-            domain: The number of the DNS domain.
-            zone: The number of the availability zone.
-            pool: The number of the resource pool.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hostname: The hostname of the virtual machine. Default: a name generated by MAAS.
+            cores: The number of CPU cores. Default: 1.
+            pinned_cores: The indexes of the host cores to pin the VM to. An alternative to `cores`.
+            min_cpu_speed_mhz: Minimum CPU speed, in MHz.
+            memory_mib: The amount of memory, in MiB. Default: 1024.
+            hugepages_backed: Whether to back the VM's memory with huge pages.
+            architecture: The architecture, such as `amd64/generic`.
+            storage: The disks to create, with sizes in GB, such as `root:20(pool),data:100`.
+            interfaces: The interfaces to create, as constraints such as `eth0:space=dmz`.
+            domain: The ID of the DNS domain.
+            zone: The ID of the availability zone.
+            pool: The ID of the resource pool.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is not so much left.
+            `BadRequestError` if the host does not have enough free resources.
         """
         return await self._client.invoke("VmHosts.compose", {
             "vm_host": vm_host,
@@ -667,22 +671,22 @@ class AsyncVmHosts(Calls):
 
     @checked
     async def refresh(self, vm_host: int | VmHost, *, timeout: float | timedelta | None = None) -> VmHost:
-        """Looks again at what it has. Needs an administrator. Only versions up to 3.8 know it.
+        """Refreshes the resource information of a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnavailableError` if no rack controller reaches it.
+            `UnavailableError` if no rack controller can reach the host.
         """
         return await self._client.invoke("VmHosts.refresh", {"vm_host": vm_host}, timeout)
 
     @checked
     async def add_tag(self, vm_host: int | VmHost, tag: str, *, timeout: float | timedelta | None = None) -> VmHost:
-        """Adds a tag. Needs an administrator. Only versions up to 3.8 know it.
+        """Adds a tag to a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.
@@ -691,10 +695,10 @@ class AsyncVmHosts(Calls):
 
     @checked
     async def remove_tag(self, vm_host: int | VmHost, tag: str, *, timeout: float | timedelta | None = None) -> VmHost:
-        """Removes a tag. Needs an administrator. Only versions up to 3.8 know it.
+        """Removes a tag from a VM host. Requires an administrator. Supported up to version 3.8.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vm host.

@@ -13,58 +13,58 @@ from .._native import List
 
 
 class VmfsDatastore(Model):
-    """A VMFS datastore: where VMware ESXi keeps its machines."""
+    """A VMFS datastore, where VMware ESXi stores virtual machines."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the VMFS datastore."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def uuid(self) -> str | None:
-        """The UUID."""
+        """The UUID of the VMFS datastore."""
         return self._get("uuid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the VMFS datastore."""
         return self._get("name")
 
     @property
     def devices(self) -> list[maas.Partition | maas.BlockDevice]:
-        """The devices that it is made of."""
+        """The block devices and partitions that make up the VMFS datastore."""
         return self._get("devices")
 
     @property
     def filesystem(self) -> maas.Filesystem | None:
-        """The filesystem."""
+        """The filesystem on the VMFS datastore."""
         return self._get("filesystem")
 
     @property
     def size(self) -> int:
-        """The size, in bytes."""
+        """The size of the VMFS datastore, in bytes."""
         return self._get("size")
 
     @property
     def human_size(self) -> str:
-        """The size, in words."""
+        """The size as human-readable text."""
         return self._get("human_size")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server."""
+        """The API path of the VMFS datastore."""
         return self._get("resource_uri")
 
 
 class VmfsDatastores(Handle):
-    """The VMFS datastores of a node, which has a VMFS storage layout."""
+    """Manages the VMFS datastores of a node. The node must use a VMFS storage layout."""
 
     __slots__ = ()
 
@@ -72,15 +72,15 @@ class VmfsDatastores(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[VmfsDatastore]:
-        """All datastores of the node.
+        """Lists all datastores of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -89,10 +89,10 @@ class VmfsDatastores(Handle):
 
     @checked
     def get(self, datastore: int | VmfsDatastore, *, timeout: float | timedelta | None = None) -> VmfsDatastore:
-        """One datastore.
+        """Gets a VMFS datastore.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -110,14 +110,14 @@ class VmfsDatastores(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmfsDatastore:
-        """Makes a datastore of devices and partitions. Needs an administrator.
+        """Creates a VMFS datastore from block devices and partitions. Requires an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            block_devices: The numbers of whole devices.
-            partitions: The numbers of partitions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the VMFS datastore. Default: a generated UUID.
+            block_devices: The IDs of the block devices to include.
+            partitions: The IDs of the partitions to include.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -144,16 +144,16 @@ class VmfsDatastores(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmfsDatastore:
-        """Changes a datastore. Needs an administrator.
+        """Updates a VMFS datastore. Requires an administrator.
 
         Args:
-            name: A new name.
-            uuid: The UUID.
-            add_block_devices: The numbers of devices to add.
-            add_partitions: The numbers of partitions to add.
-            remove_partitions: The numbers of partitions to remove.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VMFS datastore.
+            uuid: The UUID of the VMFS datastore.
+            add_block_devices: The IDs of the block devices to add.
+            add_partitions: The IDs of the partitions to add.
+            remove_partitions: The IDs of the partitions to remove.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -171,10 +171,10 @@ class VmfsDatastores(Handle):
 
     @checked
     def delete(self, datastore: int | VmfsDatastore, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a datastore. Answers whether there was one. Needs an administrator.
+        """Deletes a VMFS datastore. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -186,7 +186,7 @@ class VmfsDatastores(Handle):
 
 
 class AsyncVmfsDatastores(Handle):
-    """The VMFS datastores of a node, which has a VMFS storage layout."""
+    """Manages the VMFS datastores of a node. The node must use a VMFS storage layout."""
 
     __slots__ = ()
 
@@ -194,15 +194,15 @@ class AsyncVmfsDatastores(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[VmfsDatastore]:
-        """All datastores of the node.
+        """Lists all datastores of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -211,10 +211,10 @@ class AsyncVmfsDatastores(Handle):
 
     @checked
     async def get(self, datastore: int | VmfsDatastore, *, timeout: float | timedelta | None = None) -> VmfsDatastore:
-        """One datastore.
+        """Gets a VMFS datastore.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -235,14 +235,14 @@ class AsyncVmfsDatastores(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmfsDatastore:
-        """Makes a datastore of devices and partitions. Needs an administrator.
+        """Creates a VMFS datastore from block devices and partitions. Requires an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            block_devices: The numbers of whole devices.
-            partitions: The numbers of partitions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the VMFS datastore. Default: a generated UUID.
+            block_devices: The IDs of the block devices to include.
+            partitions: The IDs of the partitions to include.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -269,16 +269,16 @@ class AsyncVmfsDatastores(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VmfsDatastore:
-        """Changes a datastore. Needs an administrator.
+        """Updates a VMFS datastore. Requires an administrator.
 
         Args:
-            name: A new name.
-            uuid: The UUID.
-            add_block_devices: The numbers of devices to add.
-            add_partitions: The numbers of partitions to add.
-            remove_partitions: The numbers of partitions to remove.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the VMFS datastore.
+            uuid: The UUID of the VMFS datastore.
+            add_block_devices: The IDs of the block devices to add.
+            add_partitions: The IDs of the partitions to add.
+            remove_partitions: The IDs of the partitions to remove.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.
@@ -296,10 +296,10 @@ class AsyncVmfsDatastores(Handle):
 
     @checked
     async def delete(self, datastore: int | VmfsDatastore, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a datastore. Answers whether there was one. Needs an administrator.
+        """Deletes a VMFS datastore. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such vmfs datastore.

@@ -19,77 +19,77 @@ class VolumeGroup(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the volume group."""
         return self._get("id")
 
     @property
     def system_id(self) -> str:
-        """The machine's system id."""
+        """The system ID of the machine."""
         return self._get("system_id")
 
     @property
     def uuid(self) -> str | None:
-        """The UUID."""
+        """The UUID of the volume group."""
         return self._get("uuid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the volume group."""
         return self._get("name")
 
     @property
     def devices(self) -> list[maas.Partition | maas.BlockDevice]:
-        """The devices that it is made of."""
+        """The block devices and partitions that make up the volume group."""
         return self._get("devices")
 
     @property
     def size(self) -> int:
-        """The size, in bytes."""
+        """The size of the volume group, in bytes."""
         return self._get("size")
 
     @property
     def human_size(self) -> str:
-        """The size, in words."""
+        """The size as human-readable text."""
         return self._get("human_size")
 
     @property
     def available_size(self) -> int:
-        """What is not used yet, in bytes."""
+        """The unused space, in bytes."""
         return self._get("available_size")
 
     @property
     def human_available_size(self) -> str:
-        """What is not used yet, in words."""
+        """The unused space, as human-readable text."""
         return self._get("human_available_size")
 
     @property
     def used_size(self) -> int:
-        """What is used, in bytes."""
+        """The used space, in bytes."""
         return self._get("used_size")
 
     @property
     def human_used_size(self) -> str:
-        """What is used, in words."""
+        """The used space, as human-readable text."""
         return self._get("human_used_size")
 
     @property
     def logical_volumes(self) -> list[maas.BlockDevice]:
-        """The logical volumes in it."""
+        """The logical volumes in the volume group."""
         return self._get("logical_volumes")
 
     @property
     def incomplete(self) -> bool | None:
-        """Whether more fields exist than are shown."""
+        """Whether MAAS returned only some of this object's fields."""
         return self._get("incomplete")
 
     @property
     def resource_uri(self) -> str | None:
-        """Its path on the server."""
+        """The API path of the volume group."""
         return self._get("resource_uri")
 
 
 class VolumeGroups(Handle):
-    """The LVM volume groups of a node. They can be changed while the machine is Ready or Allocated."""
+    """Manages the LVM volume groups of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -97,15 +97,15 @@ class VolumeGroups(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[VolumeGroup]:
-        """All volume groups of the node.
+        """Lists all volume groups of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -114,10 +114,10 @@ class VolumeGroups(Handle):
 
     @checked
     def get(self, volume_group: int | VolumeGroup, *, timeout: float | timedelta | None = None) -> VolumeGroup:
-        """One volume group.
+        """Gets a volume group.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -138,17 +138,17 @@ class VolumeGroups(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VolumeGroup:
-        """Makes a volume group of devices and partitions. Needs an administrator.
+        """Creates a volume group from block devices and partitions. Requires an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            block_devices: The numbers of whole devices.
-            partitions: The numbers of partitions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the volume group. Default: a generated UUID.
+            block_devices: The IDs of the block devices to include.
+            partitions: The IDs of the partitions to include.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there are none, or one is in use.
+            `BadRequestError` if no device is given or a device is already in use.
         """
         return self._client.invoke("VolumeGroups.create", {
             "system_id": self.system_id,
@@ -173,17 +173,17 @@ class VolumeGroups(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VolumeGroup:
-        """Changes a volume group. Needs an administrator.
+        """Updates a volume group. Requires an administrator.
 
         Args:
-            name: A new name.
-            uuid: The UUID.
-            add_block_devices: The numbers of devices to add.
-            remove_block_devices: The numbers of devices to remove.
-            add_partitions: The numbers of partitions to add.
-            remove_partitions: The numbers of partitions to remove.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the volume group.
+            uuid: The UUID of the volume group.
+            add_block_devices: The IDs of the block devices to add.
+            remove_block_devices: The IDs of the block devices to remove.
+            add_partitions: The IDs of the partitions to add.
+            remove_partitions: The IDs of the partitions to remove.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -202,10 +202,10 @@ class VolumeGroups(Handle):
 
     @checked
     def delete(self, volume_group: int | VolumeGroup, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a volume group with its volumes. Answers whether there was one. Needs an administrator.
+        """Deletes a volume group and its logical volumes. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -226,16 +226,17 @@ class VolumeGroups(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> maas.BlockDevice:
-        """Adds a logical volume. It is a block device, named after the group and itself. Needs an administrator.
+        """Creates a logical volume in a volume group. Returns a block device whose name combines the group and volume
+        names. Requires admin permissions.
 
         Args:
-            size: The size, in bytes. Default: all that is left of the group.
-            uuid: The UUID. Default: a new one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            size: The volume size, in bytes. Default: the remaining space in the volume group.
+            uuid: The UUID of the logical volume. Default: a generated UUID.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is not so much room.
+            `BadRequestError` if the volume group does not have enough free space.
         """
         return self._client.invoke("VolumeGroups.create_logical_volume", {
             "system_id": self.system_id,
@@ -254,11 +255,11 @@ class VolumeGroups(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a logical volume by the number of its block device. One that is not there is no error to MAAS. Needs
-        an administrator.
+        """Deletes a logical volume by its block device ID. Succeeds even if the volume does not exist. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -271,7 +272,7 @@ class VolumeGroups(Handle):
 
 
 class AsyncVolumeGroups(Handle):
-    """The LVM volume groups of a node. They can be changed while the machine is Ready or Allocated."""
+    """Manages the LVM volume groups of a node. The machine must be Ready or Allocated to change them."""
 
     __slots__ = ()
 
@@ -279,15 +280,15 @@ class AsyncVolumeGroups(Handle):
 
     @property
     def system_id(self) -> str:
-        """The key of the `Machine`."""
+        """The identifier of the `Machine`."""
         return self._keys["system_id"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[VolumeGroup]:
-        """All volume groups of the node.
+        """Lists all volume groups of the node.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -296,10 +297,10 @@ class AsyncVolumeGroups(Handle):
 
     @checked
     async def get(self, volume_group: int | VolumeGroup, *, timeout: float | timedelta | None = None) -> VolumeGroup:
-        """One volume group.
+        """Gets a volume group.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -320,17 +321,17 @@ class AsyncVolumeGroups(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VolumeGroup:
-        """Makes a volume group of devices and partitions. Needs an administrator.
+        """Creates a volume group from block devices and partitions. Requires an administrator.
 
         Args:
-            uuid: The UUID. Default: a new one.
-            block_devices: The numbers of whole devices.
-            partitions: The numbers of partitions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            uuid: The UUID of the volume group. Default: a generated UUID.
+            block_devices: The IDs of the block devices to include.
+            partitions: The IDs of the partitions to include.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there are none, or one is in use.
+            `BadRequestError` if no device is given or a device is already in use.
         """
         return await self._client.invoke("VolumeGroups.create", {
             "system_id": self.system_id,
@@ -355,17 +356,17 @@ class AsyncVolumeGroups(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> VolumeGroup:
-        """Changes a volume group. Needs an administrator.
+        """Updates a volume group. Requires an administrator.
 
         Args:
-            name: A new name.
-            uuid: The UUID.
-            add_block_devices: The numbers of devices to add.
-            remove_block_devices: The numbers of devices to remove.
-            add_partitions: The numbers of partitions to add.
-            remove_partitions: The numbers of partitions to remove.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the volume group.
+            uuid: The UUID of the volume group.
+            add_block_devices: The IDs of the block devices to add.
+            remove_block_devices: The IDs of the block devices to remove.
+            add_partitions: The IDs of the partitions to add.
+            remove_partitions: The IDs of the partitions to remove.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -384,10 +385,10 @@ class AsyncVolumeGroups(Handle):
 
     @checked
     async def delete(self, volume_group: int | VolumeGroup, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a volume group with its volumes. Answers whether there was one. Needs an administrator.
+        """Deletes a volume group and its logical volumes. Returns whether it existed. Requires an administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.
@@ -408,16 +409,17 @@ class AsyncVolumeGroups(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> maas.BlockDevice:
-        """Adds a logical volume. It is a block device, named after the group and itself. Needs an administrator.
+        """Creates a logical volume in a volume group. Returns a block device whose name combines the group and volume
+        names. Requires admin permissions.
 
         Args:
-            size: The size, in bytes. Default: all that is left of the group.
-            uuid: The UUID. Default: a new one.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            size: The volume size, in bytes. Default: the remaining space in the volume group.
+            uuid: The UUID of the logical volume. Default: a generated UUID.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if there is not so much room.
+            `BadRequestError` if the volume group does not have enough free space.
         """
         return await self._client.invoke("VolumeGroups.create_logical_volume", {
             "system_id": self.system_id,
@@ -436,11 +438,11 @@ class AsyncVolumeGroups(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a logical volume by the number of its block device. One that is not there is no error to MAAS. Needs
-        an administrator.
+        """Deletes a logical volume by its block device ID. Succeeds even if the volume does not exist. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such volume group.

@@ -12,54 +12,54 @@ from .._native import KEEP, List
 
 
 class Zone(Model):
-    """An availability zone: machines that share a point of failure."""
+    """An availability zone: a group of machines in the same failure domain."""
 
     __slots__ = ()
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The ID of the zone."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The unique name, by which everything refers to the zone."""
+        """The unique name, which identifies the zone."""
         return self._get("name")
 
     @property
     def description(self) -> str:
-        """Free text."""
+        """A description of the zone."""
         return self._get("description")
 
     @property
     def resource_uri(self) -> str:
-        """Its path on the server; it changes with the name."""
+        """The API path of the zone. It changes if the zone is renamed."""
         return self._get("resource_uri")
 
 
 class Zones(Calls):
-    """Availability zones."""
+    """Manages availability zones."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Zone]:
-        """All zones.
+        """Lists all zones.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Zones.list", {}, timeout)
 
     @checked
     def get(self, zone: str | Zone, *, timeout: float | timedelta | None = None) -> Zone:
-        """The zone of this name.
+        """Gets an availability zone by name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the zone does not exist.
         """
         return self._client.invoke("Zones.get", {"zone": zone}, timeout)
 
@@ -72,15 +72,15 @@ class Zones(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Zone:
-        """Creates a zone. Needs an administrator.
+        """Creates a zone. Requires an administrator.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the zone.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken.
+            `AlreadyExistsError` if the name is in use.
         """
         return self._client.invoke("Zones.create", {"name": name, "description": description, "extra": extra}, timeout)
 
@@ -94,16 +94,16 @@ class Zones(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Zone:
-        """Changes a zone. Needs an administrator.
+        """Updates a zone. Requires an administrator.
 
         Args:
-            name: A new name. The zone's address changes with it.
-            description: Free text. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the zone. Renaming also changes its API path.
+            description: A description of the zone. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none of this name.
+            `NotFoundError` if the zone does not exist.
         """
         return self._client.invoke("Zones.update", {
             "zone": zone,
@@ -114,11 +114,11 @@ class Zones(Calls):
 
     @checked
     def delete(self, zone: str | Zone, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a zone; its machines move to the default zone. A zone that does not exist is no error to MAAS. Needs
-        an administrator.
+        """Deletes a zone. Its machines move to the default zone. Succeeds even if the zone does not exist. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for the default zone.
@@ -127,28 +127,28 @@ class Zones(Calls):
 
 
 class AsyncZones(Calls):
-    """Availability zones."""
+    """Manages availability zones."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Zone]:
-        """All zones.
+        """Lists all zones.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Zones.list", {}, timeout)
 
     @checked
     async def get(self, zone: str | Zone, *, timeout: float | timedelta | None = None) -> Zone:
-        """The zone of this name.
+        """Gets an availability zone by name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none.
+            `NotFoundError` if the zone does not exist.
         """
         return await self._client.invoke("Zones.get", {"zone": zone}, timeout)
 
@@ -161,15 +161,15 @@ class AsyncZones(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Zone:
-        """Creates a zone. Needs an administrator.
+        """Creates a zone. Requires an administrator.
 
         Args:
-            description: Free text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the zone.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the name is taken.
+            `AlreadyExistsError` if the name is in use.
         """
         return await self._client.invoke("Zones.create", {
             "name": name,
@@ -187,16 +187,16 @@ class AsyncZones(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Zone:
-        """Changes a zone. Needs an administrator.
+        """Updates a zone. Requires an administrator.
 
         Args:
-            name: A new name. The zone's address changes with it.
-            description: Free text. `None` clears it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The new name of the zone. Renaming also changes its API path.
+            description: A description of the zone. `None` clears it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none of this name.
+            `NotFoundError` if the zone does not exist.
         """
         return await self._client.invoke("Zones.update", {
             "zone": zone,
@@ -207,11 +207,11 @@ class AsyncZones(Calls):
 
     @checked
     async def delete(self, zone: str | Zone, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a zone; its machines move to the default zone. A zone that does not exist is no error to MAAS. Needs
-        an administrator.
+        """Deletes a zone. Its machines move to the default zone. Succeeds even if the zone does not exist. Requires an
+        administrator.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `BadRequestError` for the default zone.

@@ -1,7 +1,7 @@
 # Written by `make generate` from the definitions of the calls.
-"""Clients of Spectro Cloud Palette.
+"""Clients for the Spectro Cloud Palette API.
 
-`Client` blocks, `AsyncClient` has the same calls as coroutines.
+`Client` has blocking methods. `AsyncClient` has the same methods as coroutines.
 """
 
 from typing import TYPE_CHECKING
@@ -1119,7 +1119,7 @@ __all__ = [
 __all__ += errors.__all__
 
 if not TYPE_CHECKING:
-    # A file is imported when one of its names is first asked for.
+    # Each submodule is imported when one of its names is first used.
     __getattr__, __dir__ = lazy(
         __name__,
         {

@@ -32,20 +32,7 @@ class _Scoped(_client._Connected):
 
 
 class Blocking(_Scoped, _client.Blocking):
-    """A blocking client for the Palette API.
-
-    Collections such as `client.clusters` list and create objects. Handles such as `client.cluster("edge-lab")` act on
-    one object. Calls apply to a project or to the tenant; `project()` and `tenant()` change the scope. `call()` sends a
-    raw request to any endpoint. Use `AsyncClient` for asyncio.
-
-    ```python
-    from palette_maas import palette
-
-    with palette.Client.from_env() as client:  # Reads PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT.
-        for profile in client.cluster_profiles.list():
-            print(profile.metadata.name)
-    ```
-    """
+    """Base class of the blocking Palette client, which adds `call()`, `project()` and `tenant()`."""
 
     __slots__ = ()
 

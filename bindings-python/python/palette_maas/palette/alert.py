@@ -9,34 +9,34 @@ from .._typing import NotRequired, TypedDict
 
 
 AlertChannelType = Literal["email", "app", "http"]
-"""The way an alert takes. Mirrors `v1Channel.type`.
+"""The delivery method of an alert channel. Mirrors `v1Channel.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `email`: By e-mail.
-* `app`: In the console.
-* `http`: By an HTTP request.
+* `email`: Sends an email.
+* `app`: Shows a notification in the Palette console.
+* `http`: Sends an HTTP request (webhook).
 """
 
 
 class AlertChannelOptions(TypedDict):
-    """Who is notified of an alert, and how. Mirrors `v1Channel`."""
+    """An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`."""
 
     kind: AlertChannelType
-    """The way."""
+    """The delivery method: email, console notification or webhook."""
     is_active: NotRequired[bool]
-    """Whether it is active. By default it is."""
+    """Whether the channel is active. Default: true."""
     all_users: NotRequired[bool]
-    """Whether all users of the project are notified."""
+    """Whether to notify all users of the project."""
     identifiers: NotRequired[str | Sequence[str]]
-    """The e-mail addresses."""
+    """The email addresses to notify."""
     url: NotRequired[str]
-    """The address of the HTTP request."""
+    """The webhook URL."""
     method: NotRequired[str]
-    """The method of the HTTP request, e.g. `POST`."""
+    """The HTTP method of the webhook request, such as `POST`."""
     headers: NotRequired[Mapping[str, str]]
-    """The headers of the HTTP request."""
+    """The HTTP headers of the webhook request."""
     body: NotRequired[str]
-    """The body of the HTTP request."""
+    """The body of the webhook request."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -13,23 +13,23 @@ from .._native import List, Secret
 
 
 class ApiKey(Model):
-    """An API key, without the key itself. Mirrors `v1ApiKey`."""
+    """A Palette API key record. Does not include the secret key. Mirrors `v1ApiKey`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The API key's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ApiKeySpec:
-        """What it consists of."""
+        """The specification of the API key."""
         return self._get("spec")
 
     @property
     def status(self) -> ApiKeyStatus:
-        """How it is."""
+        """The current status of the API key."""
         return self._get("status")
 
     @other_name
@@ -44,82 +44,82 @@ class ApiKey(Model):
 
 
 class ApiKeySpec(Model):
-    """Whose API key it is, and how long it holds. Mirrors `v1ApiKeySpec`."""
+    """The owner and expiry of an API key. Mirrors `v1ApiKeySpec`."""
 
     __slots__ = ()
 
     @property
     def expiry(self) -> datetime | None:
-        """When it ends."""
+        """When the API key expires."""
         return self._get("expiry")
 
     @property
     def key(self) -> str | None:
-        """The key; the server sends a mask in its place."""
+        """The secret key. Palette returns a masked value."""
         return self._get("key")
 
     @property
     def user(self) -> ApiKeyUser | None:
-        """The user."""
+        """The user who owns the API key."""
         return self._get("user")
 
 
 class ApiKeyStatus(Model):
-    """Whether an API key is accepted. Mirrors `v1ApiKeyStatus`."""
+    """The status of an API key. Mirrors `v1ApiKeyStatus`."""
 
     __slots__ = ()
 
     @property
     def is_active(self) -> bool:
-        """Whether it is active."""
+        """Whether the API key is active. Palette rejects inactive keys."""
         return self._get("is_active")
 
 
 class ApiKeyUser(Model):
-    """The user of an API key. Mirrors `v1ApiKeyUser`."""
+    """The user who owns an API key. Mirrors `v1ApiKeyUser`."""
 
     __slots__ = ()
 
     @property
     def first_name(self) -> str:
-        """The first name."""
+        """The user's first name."""
         return self._get("first_name")
 
     @property
     def last_name(self) -> str:
-        """The last name."""
+        """The user's last name."""
         return self._get("last_name")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the user."""
         return self._get("uid")
 
 
 class ApiKeys(Calls):
-    """API keys."""
+    """Manages Palette API keys."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[ApiKey]:
-        """All of them.
+        """Lists all API keys.
 
-        Mirrors `GET /v1/apiKeys`.
+        Calls `GET /v1/apiKeys`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ApiKeys.list", {}, timeout)
 
     @checked
     def get(self, uid: str | ApiKey, *, timeout: float | timedelta | None = None) -> ApiKey:
-        """One key.
+        """Gets an API key.
 
-        Mirrors `GET /v1/apiKeys/{uid}`.
+        Calls `GET /v1/apiKeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such api key.
@@ -136,16 +136,17 @@ class ApiKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Secret[str]:
-        """Makes a key and returns it. It is shown only now; `ApiKeys.list` has its uid.
+        """Creates an API key and returns the secret key. The secret cannot be retrieved later. Use `ApiKeys.list` to
+        find the key's UID.
 
-        Mirrors `POST /v1/apiKeys`.
+        Calls `POST /v1/apiKeys`.
 
         Args:
-            name: The name.
-            expiry: When it ends.
-            user_uid: The user. By default the one who asks.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the API key.
+            expiry: When the API key expires.
+            user_uid: The UID of the user to create the key for. Default: the current user.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ApiKeys.create", {
             "name": name,
@@ -156,12 +157,12 @@ class ApiKeys(Calls):
 
     @checked
     def set_active(self, uid: str | ApiKey, active: bool, *, timeout: float | timedelta | None = None) -> None:
-        """Has a key accepted or refused from now on.
+        """Sets whether an API key is active. Palette rejects inactive keys.
 
-        Mirrors `PUT /v1/apiKeys/{uid}/state`.
+        Calls `PUT /v1/apiKeys/{uid}/state`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such api key.
@@ -170,12 +171,12 @@ class ApiKeys(Calls):
 
     @checked
     def delete(self, uid: str | ApiKey, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a key.
+        """Deletes an API key.
 
-        Mirrors `DELETE /v1/apiKeys/{uid}`.
+        Calls `DELETE /v1/apiKeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such api key.
@@ -184,29 +185,29 @@ class ApiKeys(Calls):
 
 
 class AsyncApiKeys(Calls):
-    """API keys."""
+    """Manages Palette API keys."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[ApiKey]:
-        """All of them.
+        """Lists all API keys.
 
-        Mirrors `GET /v1/apiKeys`.
+        Calls `GET /v1/apiKeys`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ApiKeys.list", {}, timeout)
 
     @checked
     async def get(self, uid: str | ApiKey, *, timeout: float | timedelta | None = None) -> ApiKey:
-        """One key.
+        """Gets an API key.
 
-        Mirrors `GET /v1/apiKeys/{uid}`.
+        Calls `GET /v1/apiKeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such api key.
@@ -223,16 +224,17 @@ class AsyncApiKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Secret[str]:
-        """Makes a key and returns it. It is shown only now; `ApiKeys.list` has its uid.
+        """Creates an API key and returns the secret key. The secret cannot be retrieved later. Use `ApiKeys.list` to
+        find the key's UID.
 
-        Mirrors `POST /v1/apiKeys`.
+        Calls `POST /v1/apiKeys`.
 
         Args:
-            name: The name.
-            expiry: When it ends.
-            user_uid: The user. By default the one who asks.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the API key.
+            expiry: When the API key expires.
+            user_uid: The UID of the user to create the key for. Default: the current user.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ApiKeys.create", {
             "name": name,
@@ -243,12 +245,12 @@ class AsyncApiKeys(Calls):
 
     @checked
     async def set_active(self, uid: str | ApiKey, active: bool, *, timeout: float | timedelta | None = None) -> None:
-        """Has a key accepted or refused from now on.
+        """Sets whether an API key is active. Palette rejects inactive keys.
 
-        Mirrors `PUT /v1/apiKeys/{uid}/state`.
+        Calls `PUT /v1/apiKeys/{uid}/state`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such api key.
@@ -257,12 +259,12 @@ class AsyncApiKeys(Calls):
 
     @checked
     async def delete(self, uid: str | ApiKey, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a key.
+        """Deletes an API key.
 
-        Mirrors `DELETE /v1/apiKeys/{uid}`.
+        Calls `DELETE /v1/apiKeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such api key.

@@ -17,12 +17,12 @@ class AttachedPack(Model):
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The attached pack's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> palette.Pack:
-        """The pack with its values."""
+        """The pack and its values."""
         return self._get("spec")
 
     @other_name
@@ -37,18 +37,18 @@ class AttachedPack(Model):
 
 
 class AttachedProfile(Model):
-    """A profile that is attached to a cluster, with the packs' values there. Mirrors `v1SpectroClusterProfile`."""
+    """A cluster profile that is attached to a cluster, with that cluster's pack values. Mirrors `v1SpectroClusterProfile`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The attached profile's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> AttachedProfileSpec:
-        """What it consists of."""
+        """The specification of the attached profile."""
         return self._get("spec")
 
     @other_name
@@ -63,33 +63,33 @@ class AttachedProfile(Model):
 
 
 class AttachedProfileSpec(Model):
-    """What an attached profile consists of. Mirrors `v1SpectroClusterProfileSpec`."""
+    """The specification of an attached profile. Mirrors `v1SpectroClusterProfileSpec`."""
 
     __slots__ = ()
 
     @property
     def cloud_type(self) -> str:
-        """The cloud."""
+        """The cloud type, such as `maas`."""
         return self._get("cloud_type")
 
     @property
     def kind(self) -> str:
-        """What it is for."""
+        """The profile type, such as `cluster`, `infra` or `add-on`."""
         return self._get("kind")
 
     @property
     def version(self) -> int:
-        """Counts the changes."""
+        """A revision counter that increases when the profile changes."""
         return self._get("version")
 
     @property
     def packs(self) -> list[AttachedPack]:
-        """The packs."""
+        """The packs in the profile."""
         return self._get("packs")
 
     @property
     def related_object(self) -> palette.Reference | None:
-        """What it belongs to."""
+        """The resource that the attached profile belongs to."""
         return self._get("related_object")
 
     @other_name
@@ -99,45 +99,45 @@ class AttachedProfileSpec(Model):
 
 
 class DefinedProfileOptions(TypedDict):
-    """A profile with values of one's own. Mirrors `v1ClusterDefinitionProfileEntity`."""
+    """A cluster profile with custom pack values. Mirrors `v1ClusterDefinitionProfileEntity`."""
 
     packs: NotRequired[Sequence[palette.PackOptions | Mapping[str, Any]]]
-    """The packs whose values differ."""
+    """The packs whose values override the profile's."""
     uid: str | AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
-    """The profile's uid."""
+    """The UID of the profile."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class PackUpdateOptions(TypedDict):
-    """A pack as an update is to leave it. Mirrors `v1PackManifestUpdateEntity`."""
+    """The desired state of a pack after an update. Mirrors `v1PackManifestUpdateEntity`."""
 
     layer: NotRequired[str]
-    """The layer that it fills."""
+    """The profile layer that the pack provides, such as `os`, `k8s` or `cni`."""
     manifests: NotRequired[Sequence[palette.ManifestOptions | Mapping[str, Any]]]
-    """The manifests."""
+    """The Kubernetes manifests attached to the pack."""
     name: str
-    """The name."""
+    """The name of the pack."""
     registry_uid: NotRequired[str]
-    """The registry's uid."""
+    """The UID of the registry."""
     tag: NotRequired[str]
-    """The version's tag, which may move, e.g. `1.30.x`."""
+    """The version tag, such as `1.30.x`. A tag can point to newer versions over time."""
     kind: NotRequired[palette.PackType]
-    """Where it comes from."""
+    """The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact."""
     pack_uid: NotRequired[str]
-    """The pack's uid in its registry."""
+    """The pack's UID in its registry."""
     values: NotRequired[str]
-    """The values, in YAML."""
+    """The pack's values, as YAML."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ProfileUpdateOptions(TypedDict):
-    """The packs of one attached profile as an update is to leave them. Mirrors `v1ClusterProfileNotificationUpdateEntity`."""
+    """The desired packs of one attached profile after an update. Mirrors `v1ClusterProfileNotificationUpdateEntity`."""
 
     packs: NotRequired[Sequence[PackUpdateOptions | Mapping[str, Any]]]
-    """The packs, from the lowest layer upwards."""
+    """The packs in the profile, ordered from the lowest layer to the highest."""
     uid: str
-    """The profile's uid."""
+    """The UID of the profile."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -11,56 +11,56 @@ from .._typing import NotRequired, TypedDict
 
 
 AwsCredentialType = Literal["secret", "sts", "pod-identity"]
-"""How an account of AWS is used. Mirrors `v1AwsCloudAccountCredentialType`.
+"""The authentication method for an AWS account. Mirrors `v1AwsCloudAccountCredentialType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `secret`: With an access key.
-* `sts`: By taking on a role.
-* `pod-identity`: As the pod that asks.
+* `secret`: Authenticates with an access key and a secret key.
+* `sts`: Assumes an IAM role through AWS STS.
+* `pod-identity`: Authenticates with the identity of the calling pod.
 """
 
 
 AwsPartition = Literal["aws", "aws-us-gov", "aws-iso", "aws-iso-b"]
-"""A partition of AWS. Mirrors `v1AwsCloudAccount.partition`.
+"""An AWS partition. Mirrors `v1AwsCloudAccount.partition`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `aws`: The usual one.
-* `aws-us-gov`: For the government of the USA.
-* `aws-iso`: Secret.
-* `aws-iso-b`: Secret, the other one.
+* `aws`: The standard commercial AWS partition.
+* `aws-us-gov`: The AWS GovCloud (US) partition.
+* `aws-iso`: The isolated `aws-iso` partition, for classified workloads.
+* `aws-iso-b`: The isolated `aws-iso-b` partition, for classified workloads.
 """
 
 
 class AwsAccount(Model):
-    """An account of AWS. Mirrors `v1AwsCloudAccount`."""
+    """The credentials of an AWS account. Mirrors `v1AwsCloudAccount`."""
 
     __slots__ = ()
 
     @property
     def access_key(self) -> str:
-        """The access key's id."""
+        """The AWS access key ID."""
         return self._get("access_key")
 
     @property
     def credential_type(self) -> AwsCredentialType | None:
-        """How it is used."""
+        """The authentication method: access key, STS role or pod identity."""
         return self._get("credential_type")
 
     @property
     def partition(self) -> AwsPartition | None:
-        """The partition of AWS."""
+        """The AWS partition."""
         return self._get("partition")
 
     @property
     def pod_identity(self) -> AwsPodIdentity | None:
-        """The identity of pods, for `pod-identity`."""
+        """The pod identity settings, for the `pod-identity` credential type."""
         return self._get("pod_identity")
 
     @property
     def policy_arns(self) -> list[str]:
-        """The policies (ARN) for the nodes."""
+        """The ARNs of the IAM policies for the nodes."""
         return self._get("policy_arns")
 
     @property
@@ -70,177 +70,181 @@ class AwsAccount(Model):
 
     @property
     def secret_spec(self) -> AwsSecretCloud | None:
-        """Where the credentials are, for a secret cloud."""
+        """The credential settings for an AWS Secret region."""
         return self._get("secret_spec")
 
     @property
     def secret_token(self) -> str | None:
-        """The session's token."""
+        """The AWS session token."""
         return self._get("secret_token")
 
     @property
     def sts(self) -> AwsRole | None:
-        """The role to take on, for `sts`."""
+        """The IAM role to assume, for the `sts` credential type."""
         return self._get("sts")
 
 
 class AwsCredentials(TypedDict):
-    """An account of AWS. Mirrors `v1AwsCloudAccount`."""
+    """The credentials of an AWS account. Mirrors `v1AwsCloudAccount`."""
 
     access_key: NotRequired[str]
-    """The access key's id."""
+    """The AWS access key ID."""
     credential_type: NotRequired[AwsCredentialType]
-    """How it is used. By default with an access key."""
+    """The authentication method. Default: an access key."""
     partition: NotRequired[AwsPartition]
-    """The partition of AWS."""
+    """The AWS partition."""
     pod_permission_boundary_arn: NotRequired[str]
-    """The permission boundary (ARN) of pods, for `pod-identity`."""
+    """The ARN of the IAM permissions boundary, for the `pod-identity` credential type."""
     pod_role_arn: NotRequired[str]
-    """The role (ARN) of pods, for `pod-identity`."""
+    """The ARN of the IAM role, for the `pod-identity` credential type."""
     policy_arns: NotRequired[str | Sequence[str]]
-    """The policies (ARN) for the nodes."""
+    """The ARNs of the IAM policies for the nodes."""
     secret_key: NotRequired[str | Secret[str]]
     """The secret access key."""
     secret_cloud: NotRequired[AwsSecretCloudOptions | Mapping[str, Any]]
-    """Where the credentials are, for a secret cloud."""
+    """The credential settings for an AWS Secret region."""
     secret_token: NotRequired[str | Secret[str]]
-    """The session's token."""
+    """The AWS session token."""
     role_arn: NotRequired[str]
-    """The role (ARN) to take on, for `sts`."""
+    """The ARN of the IAM role to assume, for the `sts` credential type."""
     external_id: NotRequired[str]
-    """The external id that the role asks for."""
+    """The external ID that the IAM role requires."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class AwsPodIdentity(Model):
-    """The role of pods. Mirrors `v1AwsPodIdentityCredentials`."""
+    """The IAM role settings for AWS pod identity. Mirrors `v1AwsPodIdentityCredentials`."""
 
     __slots__ = ()
 
     @property
     def permission_boundary_arn(self) -> str:
-        """The permission boundary (ARN)."""
+        """The ARN of the IAM permissions boundary."""
         return self._get("permission_boundary_arn")
 
     @property
     def role_arn(self) -> str:
-        """The role (ARN)."""
+        """The ARN of the IAM role."""
         return self._get("role_arn")
 
 
 class AwsRole(Model):
-    """A role to take on. Mirrors `v1AwsStsCredentials`."""
+    """An IAM role to assume through AWS STS. Mirrors `v1AwsStsCredentials`."""
 
     __slots__ = ()
 
     @property
     def arn(self) -> str:
-        """The role (ARN)."""
+        """The ARN of the IAM role."""
         return self._get("arn")
 
     @property
     def external_id(self) -> str:
-        """The external id that the role asks for."""
+        """The external ID that the IAM role requires."""
         return self._get("external_id")
 
 
 class AwsSecretCloud(Model):
-    """Where the credentials of a secret cloud are. Mirrors `v1AwsSecretSpec`."""
+    """The credential settings for an AWS Secret region. Mirrors `v1AwsSecretSpec`."""
 
     __slots__ = ()
 
     @property
     def account_name(self) -> str:
-        """The account's name."""
+        """The AWS account name."""
         return self._get("account_name")
 
     @property
     def agency(self) -> str:
-        """The agency."""
+        """The agency name used to request credentials from the access portal."""
         return self._get("agency")
 
     @property
     def is_cap_validation_enabled(self) -> bool:
-        """Whether the access portal's certificate is checked."""
+        """Whether access portal (CAP) validation is enabled. Palette uses this flag to rotate the Secret region's
+        credentials.
+        """
         return self._get("is_cap_validation_enabled")
 
     @property
     def mission(self) -> str:
-        """The mission."""
+        """The mission name used to request credentials from the access portal."""
         return self._get("mission")
 
     @property
     def name_prefix(self) -> str:
-        """The prefix of names."""
+        """The prefix for resource names."""
         return self._get("name_prefix")
 
     @property
     def permission_boundary(self) -> str:
-        """The permission boundary."""
+        """The IAM permissions boundary."""
         return self._get("permission_boundary")
 
     @property
     def policy(self) -> str:
-        """The policy."""
+        """The IAM policy."""
         return self._get("policy")
 
     @property
     def role(self) -> str:
-        """The role."""
+        """The IAM role."""
         return self._get("role")
 
     @property
     def tls(self) -> AwsSecretTls | None:
-        """How the connection is secured."""
+        """The TLS settings for the connection."""
         return self._get("tls")
 
 
 class AwsSecretCloudOptions(TypedDict):
-    """Where the credentials of a secret cloud are. Mirrors `v1AwsSecretSpec`."""
+    """The credential settings for an AWS Secret region. Mirrors `v1AwsSecretSpec`."""
 
     account_name: NotRequired[str]
-    """The account's name."""
+    """The AWS account name."""
     agency: NotRequired[str]
-    """The agency."""
+    """The agency name used to request credentials from the access portal."""
     is_cap_validation_enabled: NotRequired[bool]
-    """Whether the access portal's certificate is checked."""
+    """Whether access portal (CAP) validation is enabled. Palette uses this flag to rotate the Secret region's
+    credentials.
+    """
     mission: NotRequired[str]
-    """The mission."""
+    """The mission name used to request credentials from the access portal."""
     name_prefix: NotRequired[str]
-    """The prefix of names."""
+    """The prefix for resource names."""
     permission_boundary: NotRequired[str]
-    """The permission boundary."""
+    """The IAM permissions boundary."""
     policy: NotRequired[str]
-    """The policy."""
+    """The IAM policy."""
     role: NotRequired[str]
-    """The role."""
+    """The IAM role."""
     ca: NotRequired[str]
-    """The certificate authority, in PEM."""
+    """The PEM-encoded CA certificate."""
     cert: NotRequired[str]
-    """The client's certificate, in PEM."""
+    """The PEM-encoded client certificate."""
     key: NotRequired[str | Secret[str]]
-    """The client's key, in PEM."""
+    """The PEM-encoded client private key."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class AwsSecretTls(Model):
-    """How the connection to a secret cloud is secured. Mirrors `v1AwsSecretTlsConfig`."""
+    """The TLS settings for connecting to an AWS Secret region. Mirrors `v1AwsSecretTlsConfig`."""
 
     __slots__ = ()
 
     @property
     def ca(self) -> str:
-        """The certificate authority, in PEM."""
+        """The PEM-encoded CA certificate."""
         return self._get("ca")
 
     @property
     def cert(self) -> str:
-        """The client's certificate, in PEM."""
+        """The PEM-encoded client certificate."""
         return self._get("cert")
 
     @property
     def key(self) -> str | None:
-        """The client's key, in PEM."""
+        """The PEM-encoded client private key."""
         return self._get("key")

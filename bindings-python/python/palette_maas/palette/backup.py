@@ -9,44 +9,44 @@ from .._model import Model, other_name
 
 
 class Backup(Model):
-    """A backup. Mirrors `v1BackupStatusMeta`."""
+    """One backup of a cluster. Mirrors `v1BackupStatusMeta`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the backup."""
         return self._get("name")
 
     @property
     def status(self) -> BackupStatus | None:
-        """Where it is."""
+        """The current status of the backup."""
         return self._get("status")
 
     @property
     def namespaces(self) -> list[str]:
-        """The namespaces that it holds."""
+        """The namespaces that the backup includes."""
         return self._get("namespaces")
 
     @property
     def expiry_date(self) -> datetime | None:
-        """When it is deleted."""
+        """When the backup expires and is deleted."""
         return self._get("expiry_date")
 
 
 class BackupConfig(Model):
-    """What a backup holds, and when it is made by itself. Mirrors `v1ClusterBackupConfig`."""
+    """The content, location and schedule of backups. Mirrors `v1ClusterBackupConfig`."""
 
     __slots__ = ()
 
     @property
     def location_name(self) -> str:
-        """The location's name."""
+        """The name of the backup location."""
         return self._get("location_name")
 
     @property
     def location_uid(self) -> str:
-        """Where they are stored."""
+        """The UID of the backup location."""
         return self._get("location_uid")
 
     @property
@@ -56,89 +56,89 @@ class BackupConfig(Model):
 
     @property
     def prefix(self) -> str:
-        """The prefix of the backups' names."""
+        """The prefix for backup names."""
         return self._get("prefix")
 
     @property
     def keep_hours(self) -> float:
-        """How long they are kept, in hours."""
+        """The retention period of the backups, in hours."""
         return self._get("keep_hours")
 
     @property
     def include_all_disks(self) -> bool:
-        """Whether disks are included."""
+        """Whether the backup includes persistent volumes."""
         return self._get("include_all_disks")
 
     @property
     def include_cluster_resource_mode(self) -> palette.ClusterResourceMode | None:
-        """Which cluster-wide resources are included."""
+        """Which cluster-scoped resources the backup includes."""
         return self._get("include_cluster_resource_mode")
 
     @property
     def include_cluster_resources(self) -> bool:
-        """Whether cluster-wide resources are included; older than the mode."""
+        """Whether the backup includes cluster-scoped resources. Superseded by `include_cluster_resource_mode`."""
         return self._get("include_cluster_resources")
 
     @property
     def location_kind(self) -> str:
-        """The location's kind, e.g. `s3` or `minio`."""
+        """The type of the backup location, such as `s3` or `minio`."""
         return self._get("location_kind")
 
     @property
     def namespaces(self) -> list[str]:
-        """The namespaces; all if there are none."""
+        """The namespaces to back up. Empty means all namespaces."""
         return self._get("namespaces")
 
     @property
     def schedule(self) -> palette.Schedule | None:
-        """When, in cron's syntax."""
+        """The schedule, as a cron expression."""
         return self._get("schedule")
 
 
 class BackupContent(Model):
-    """What a backup holds. Mirrors `v1BackupStatusConfig`."""
+    """The resources that a backup includes. Mirrors `v1BackupStatusConfig`."""
 
     __slots__ = ()
 
     @property
     def include_all_disks(self) -> bool:
-        """Whether disks are included."""
+        """Whether the backup includes persistent volumes."""
         return self._get("include_all_disks")
 
     @property
     def include_cluster_resource_mode(self) -> palette.ClusterResourceMode | None:
-        """Which cluster-wide resources are included."""
+        """Which cluster-scoped resources the backup includes."""
         return self._get("include_cluster_resource_mode")
 
     @property
     def include_cluster_resources(self) -> bool:
-        """Whether cluster-wide resources are included; older than the mode."""
+        """Whether the backup includes cluster-scoped resources. Superseded by `include_cluster_resource_mode`."""
         return self._get("include_cluster_resources")
 
     @property
     def namespaces(self) -> list[str]:
-        """The namespaces."""
+        """The namespaces that the backup includes."""
         return self._get("namespaces")
 
 
 class BackupLocationReference(Model):
-    """Where a backup is stored. Mirrors `v1BackupLocationConfig`."""
+    """A reference to the location where a backup is stored. Mirrors `v1BackupLocationConfig`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the backup location."""
         return self._get("name")
 
     @property
     def kind(self) -> str:
-        """The kind."""
+        """The type of the backup location."""
         return self._get("kind")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the backup location."""
         return self._get("uid")
 
     @other_name
@@ -148,90 +148,90 @@ class BackupLocationReference(Model):
 
 
 class BackupRequest(Model):
-    """A request for backups, and what came of it. Mirrors `v1ClusterBackupStatusMeta`."""
+    """A backup request and its results. Mirrors `v1ClusterBackupStatusMeta`."""
 
     __slots__ = ()
 
     @property
     def actor(self) -> palette.Actor | None:
-        """Who asked for it."""
+        """The user or system component that made the request."""
         return self._get("actor")
 
     @property
     def content(self) -> BackupContent | None:
-        """What they hold."""
+        """What the backups include."""
         return self._get("content")
 
     @property
     def location(self) -> BackupLocationReference | None:
-        """Where they are stored."""
+        """The location where the backups are stored."""
         return self._get("location")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the backup request."""
         return self._get("uid")
 
     @property
     def backups(self) -> list[Backup]:
-        """The backups."""
+        """The backups that the request created."""
         return self._get("backups")
 
     @property
     def restores(self) -> list[RestoreReference]:
-        """What was restored of them."""
+        """The restores that were made from these backups."""
         return self._get("restores")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the backup request, as a free-form string from Palette."""
         return self._get("state")
 
 
 class BackupStatus(Model):
-    """Where a backup is. Mirrors `v1BackupState`."""
+    """The status of a backup. Mirrors `v1BackupState`."""
 
     __slots__ = ()
 
     @property
     def time(self) -> datetime | None:
-        """When it was made."""
+        """When the backup was taken."""
         return self._get("time")
 
     @property
     def delete_state(self) -> str:
-        """Where its deletion is; a free word."""
+        """The state of the backup's deletion, as a free-form string from Palette."""
         return self._get("delete_state")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the backup, as a free-form string from Palette."""
         return self._get("state")
 
 
 class Backups(Model):
-    """The backups of a cluster. Mirrors `v1ClusterBackup`."""
+    """The backup schedule and backup history of a cluster. Mirrors `v1ClusterBackup`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The backup configuration's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> BackupsSpec:
-        """When backups are made by themselves."""
+        """The backup schedule."""
         return self._get("spec")
 
     @property
     def status(self) -> BackupsStatus:
-        """The backups that there are."""
+        """The existing backups."""
         return self._get("status")
 
     @other_name
@@ -246,40 +246,40 @@ class Backups(Model):
 
 
 class BackupsSpec(Model):
-    """When backups are made by themselves. Mirrors `v1ClusterBackupSpec`."""
+    """The backup schedule of a cluster. Mirrors `v1ClusterBackupSpec`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def config(self) -> BackupConfig | None:
-        """What is made, and when."""
+        """The schedule and content of the backups."""
         return self._get("config")
 
 
 class BackupsStatus(Model):
-    """The backups that there are. Mirrors `v1ClusterBackupStatus`."""
+    """The backup history of a cluster. Mirrors `v1ClusterBackupStatus`."""
 
     __slots__ = ()
 
     @property
     def requests(self) -> list[BackupRequest]:
-        """The requests for backups, with what came of them."""
+        """The backup requests and their results."""
         return self._get("requests")
 
 
 class Restore(Model):
-    """Something that was restored to a cluster. Mirrors `v1ClusterRestoreStatusMeta`."""
+    """One restore of a backup to a cluster. Mirrors `v1ClusterRestoreStatusMeta`."""
 
     __slots__ = ()
 
     @property
     def actor(self) -> palette.Actor | None:
-        """Who asked for it."""
+        """The user or system component that made the request."""
         return self._get("actor")
 
     @property
@@ -289,32 +289,32 @@ class Restore(Model):
 
     @property
     def backup_request_uid(self) -> str:
-        """The uid of the request that made the backup."""
+        """The UID of the request that created the backup."""
         return self._get("backup_request_uid")
 
     @property
     def uid(self) -> str:
-        """The uid of the request."""
+        """The UID of the restore request."""
         return self._get("uid")
 
     @property
     def result(self) -> RestoreResult | None:
-        """How it ended."""
+        """The result of the restore."""
         return self._get("result")
 
     @property
     def source(self) -> palette.Reference | None:
-        """The cluster that the backup was made of."""
+        """The cluster that the backup was taken from."""
         return self._get("source")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the restore, as a free-form string from Palette."""
         return self._get("state")
 
 
 class RestoreReference(Model):
-    """Something that was restored of a backup. Mirrors `v1BackupRestoreStatusMeta`."""
+    """A reference to a restore that was made from a backup. Mirrors `v1BackupRestoreStatusMeta`."""
 
     __slots__ = ()
 
@@ -325,54 +325,54 @@ class RestoreReference(Model):
 
     @property
     def cluster(self) -> palette.Reference | None:
-        """The cluster that it was restored to."""
+        """The cluster that the backup was restored to."""
         return self._get("cluster")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the restore, as a free-form string from Palette."""
         return self._get("state")
 
 
 class RestoreResult(Model):
-    """How a restore ended. Mirrors `v1RestoreStatusMeta`."""
+    """The result of a restore. Mirrors `v1RestoreStatusMeta`."""
 
     __slots__ = ()
 
     @property
     def is_succeeded(self) -> bool:
-        """Whether it succeeded."""
+        """Whether the restore succeeded."""
         return self._get("is_succeeded")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def time(self) -> datetime | None:
-        """When."""
+        """When the restore ran."""
         return self._get("time")
 
 
 class Restores(Model):
-    """What was restored to a cluster. Mirrors `v1ClusterRestore`."""
+    """The restore history of a cluster. Mirrors `v1ClusterRestore`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The restore history's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> RestoresSpec:
-        """The cluster."""
+        """Identifies the cluster that the backups were restored to."""
         return self._get("spec")
 
     @property
     def status(self) -> RestoresStatus:
-        """What was restored."""
+        """The restores and their results."""
         return self._get("status")
 
     @other_name
@@ -387,22 +387,22 @@ class Restores(Model):
 
 
 class RestoresSpec(Model):
-    """The cluster that something was restored to. Mirrors `v1ClusterRestoreSpec`."""
+    """Identifies the cluster that backups were restored to. Mirrors `v1ClusterRestoreSpec`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
 
 class RestoresStatus(Model):
-    """What was restored to a cluster. Mirrors `v1ClusterRestoreStatus`."""
+    """The list of restores to a cluster. Mirrors `v1ClusterRestoreStatus`."""
 
     __slots__ = ()
 
     @property
     def restores(self) -> list[Restore]:
-        """What was restored."""
+        """The restores and their results."""
         return self._get("restores")

@@ -14,29 +14,29 @@ from .._native import ANY, List
 
 
 StorageKind = Literal["s3", "gcp", "minio"]
-"""What keeps backups. Mirrors `v1LocationType`.
+"""The storage provider of a backup location. Mirrors `v1LocationType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `s3`: AWS S3, or what speaks like it.
+* `s3`: AWS S3 or an S3-compatible store.
 * `gcp`: Google Cloud Storage.
-* `minio`: MinIO.
+* `minio`: A MinIO object store.
 """
 
 
 class BackupLocation(Model):
-    """A store for backups in a list. Mirrors `v1UserAssetsLocation`."""
+    """A summary of a backup location, as returned by list calls. Mirrors `v1UserAssetsLocation`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The backup location's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> BackupLocationSpec:
-        """What it is."""
+        """The specification of the backup location."""
         return self._get("spec")
 
     @other_name
@@ -51,23 +51,23 @@ class BackupLocation(Model):
 
 
 class BackupLocationSpec(Model):
-    """What a listed store for backups is. Mirrors `v1UserAssetsLocationSpec`."""
+    """The provider and default flag of a backup location. Mirrors `v1UserAssetsLocationSpec`."""
 
     __slots__ = ()
 
     @property
     def is_default(self) -> bool:
-        """Whether it is the default."""
+        """Whether this is the default backup location."""
         return self._get("is_default")
 
     @property
     def storage(self) -> StorageKind | None:
-        """Disks, per hour."""
+        """The storage provider: S3, Google Cloud Storage or MinIO."""
         return self._get("storage")
 
     @property
     def kind(self) -> str:
-        """The kind, as a free word."""
+        """The type of the backup location, as a free-form string."""
         return self._get("kind")
 
     @other_name
@@ -77,59 +77,59 @@ class BackupLocationSpec(Model):
 
 
 class Bucket(Model):
-    """A bucket of AWS S3, or of what speaks like it. Mirrors `v1S3StorageConfig`."""
+    """An AWS S3 or S3-compatible bucket. Mirrors `v1S3StorageConfig`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the bucket."""
         return self._get("name")
 
     @property
     def ca_cert(self) -> str:
-        """The certificate authority of the store, in PEM."""
+        """The PEM-encoded CA certificate of the object store."""
         return self._get("ca_cert")
 
     @property
     def credentials(self) -> palette.AwsAccount | None:
-        """The credentials."""
+        """The AWS credentials."""
         return self._get("credentials")
 
     @property
     def region(self) -> str:
-        """The region."""
+        """The AWS region."""
         return self._get("region")
 
     @property
     def s3_force_path_style(self) -> bool:
-        """Whether the bucket stands in the path."""
+        """Whether to use path-style S3 URLs, which put the bucket name in the path."""
         return self._get("s3_force_path_style")
 
     @property
     def s3_url(self) -> str:
-        """The address of a store that is not AWS."""
+        """The endpoint URL of an S3-compatible store. Not needed for AWS."""
         return self._get("s3_url")
 
     @property
     def use_restic(self) -> bool:
-        """Whether disks are copied file by file."""
+        """Whether to back up volumes file by file with restic."""
         return self._get("use_restic")
 
 
 class BucketLocation(Model):
-    """A bucket for backups. Mirrors `v1UserAssetsLocationS3`."""
+    """A backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The backup location's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> BucketLocationSpec:
-        """Where it is."""
+        """The bucket settings of the backup location."""
         return self._get("spec")
 
     @other_name
@@ -144,23 +144,23 @@ class BucketLocation(Model):
 
 
 class BucketLocationSpec(Model):
-    """Where a bucket for backups is. Mirrors `v1UserAssetsLocationS3Spec`."""
+    """The settings of a backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3Spec`."""
 
     __slots__ = ()
 
     @property
     def bucket(self) -> Bucket | None:
-        """The bucket."""
+        """The bucket and its connection settings."""
         return self._get("bucket")
 
     @property
     def is_default(self) -> bool:
-        """Whether it is the default."""
+        """Whether this is the default backup location."""
         return self._get("is_default")
 
     @property
     def kind(self) -> str:
-        """The kind, as a free word."""
+        """The type of the backup location, as a free-form string."""
         return self._get("kind")
 
     @other_name
@@ -170,7 +170,7 @@ class BucketLocationSpec(Model):
 
 
 class BackupLocations(Calls):
-    """Stores that keep backups."""
+    """Manages backup locations, the object stores that hold backups."""
 
     __slots__ = ()
 
@@ -183,15 +183,16 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[BackupLocation]:
-        """All of them.
+        """Lists all backup locations.
 
-        Mirrors `GET /v1/users/assets/locations`.
+        Calls `GET /v1/users/assets/locations`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BackupLocations.list", {
             "filters": filters,
@@ -201,12 +202,12 @@ class BackupLocations(Calls):
 
     @checked
     def s3(self, uid: str | BackupLocation, *, timeout: float | timedelta | None = None) -> BucketLocation:
-        """A bucket of AWS S3.
+        """Gets an AWS S3 backup location.
 
-        Mirrors `GET /v1/users/assets/locations/s3/{uid}`.
+        Calls `GET /v1/users/assets/locations/s3/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -215,12 +216,12 @@ class BackupLocations(Calls):
 
     @checked
     def minio(self, uid: str | BackupLocation, *, timeout: float | timedelta | None = None) -> BucketLocation:
-        """A bucket of MinIO.
+        """Gets a MinIO backup location.
 
-        Mirrors `GET /v1/users/assets/locations/minio/{uid}`.
+        Calls `GET /v1/users/assets/locations/minio/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -244,23 +245,23 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a bucket of AWS S3 and returns its uid.
+        """Creates an AWS S3 backup location and returns its UID.
 
-        Mirrors `POST /v1/users/assets/locations/s3`.
+        Calls `POST /v1/users/assets/locations/s3`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BackupLocations.create_s3", {
             "name": name,
@@ -287,17 +288,17 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Checks whether Palette can write to a bucket of AWS S3.
+        """Checks whether Palette can write to an AWS S3 bucket.
 
-        Mirrors `POST /v1/clouds/aws/s3/validate`.
+        Calls `POST /v1/clouds/aws/s3/validate`.
 
         Args:
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
+            credentials: The AWS credentials.
+            region: The AWS region.
             folder: The folder in the bucket.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("BackupLocations.validate_s3", {
             "bucket": bucket,
@@ -324,23 +325,23 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a bucket of MinIO and returns its uid.
+        """Creates a MinIO backup location and returns its UID.
 
-        Mirrors `POST /v1/users/assets/locations/minio`.
+        Calls `POST /v1/users/assets/locations/minio`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BackupLocations.create_minio", {
             "name": name,
@@ -374,23 +375,23 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a bucket of AWS S3.
+        """Replaces the settings of an AWS S3 backup location.
 
-        Mirrors `PUT /v1/users/assets/locations/s3/{uid}`.
+        Calls `PUT /v1/users/assets/locations/s3/{uid}`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -428,23 +429,23 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a bucket of MinIO.
+        """Replaces the settings of a MinIO backup location.
 
-        Mirrors `PUT /v1/users/assets/locations/minio/{uid}`.
+        Calls `PUT /v1/users/assets/locations/minio/{uid}`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -472,12 +473,12 @@ class BackupLocations(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes a store the default.
+        """Sets the default backup location.
 
-        Mirrors `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
+        Calls `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -486,12 +487,12 @@ class BackupLocations(Calls):
 
     @checked
     def delete(self, uid: str | BackupLocation, *, timeout: float | timedelta | None = None) -> None:
-        """Removes a store of any kind. The backups in it stay.
+        """Deletes a backup location of any type. The backups stored in it are kept.
 
-        Mirrors `DELETE /v1/users/assets/locations/{uid}`.
+        Calls `DELETE /v1/users/assets/locations/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -505,12 +506,12 @@ class BackupLocations(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.Reference]:
-        """The clusters whose backups a store keeps.
+        """Lists the clusters that use a backup location.
 
-        Mirrors `GET /v1/spectroclusters/features/backup/locations/{uid}`.
+        Calls `GET /v1/spectroclusters/features/backup/locations/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -519,7 +520,7 @@ class BackupLocations(Calls):
 
 
 class AsyncBackupLocations(Calls):
-    """Stores that keep backups."""
+    """Manages backup locations, the object stores that hold backups."""
 
     __slots__ = ()
 
@@ -532,15 +533,16 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[BackupLocation]:
-        """All of them.
+        """Lists all backup locations.
 
-        Mirrors `GET /v1/users/assets/locations`.
+        Calls `GET /v1/users/assets/locations`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BackupLocations.list", {
             "filters": filters,
@@ -550,12 +552,12 @@ class AsyncBackupLocations(Calls):
 
     @checked
     async def s3(self, uid: str | BackupLocation, *, timeout: float | timedelta | None = None) -> BucketLocation:
-        """A bucket of AWS S3.
+        """Gets an AWS S3 backup location.
 
-        Mirrors `GET /v1/users/assets/locations/s3/{uid}`.
+        Calls `GET /v1/users/assets/locations/s3/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -564,12 +566,12 @@ class AsyncBackupLocations(Calls):
 
     @checked
     async def minio(self, uid: str | BackupLocation, *, timeout: float | timedelta | None = None) -> BucketLocation:
-        """A bucket of MinIO.
+        """Gets a MinIO backup location.
 
-        Mirrors `GET /v1/users/assets/locations/minio/{uid}`.
+        Calls `GET /v1/users/assets/locations/minio/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -593,23 +595,23 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a bucket of AWS S3 and returns its uid.
+        """Creates an AWS S3 backup location and returns its UID.
 
-        Mirrors `POST /v1/users/assets/locations/s3`.
+        Calls `POST /v1/users/assets/locations/s3`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BackupLocations.create_s3", {
             "name": name,
@@ -636,17 +638,17 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Checks whether Palette can write to a bucket of AWS S3.
+        """Checks whether Palette can write to an AWS S3 bucket.
 
-        Mirrors `POST /v1/clouds/aws/s3/validate`.
+        Calls `POST /v1/clouds/aws/s3/validate`.
 
         Args:
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
+            credentials: The AWS credentials.
+            region: The AWS region.
             folder: The folder in the bucket.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("BackupLocations.validate_s3", {
             "bucket": bucket,
@@ -673,23 +675,23 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a bucket of MinIO and returns its uid.
+        """Creates a MinIO backup location and returns its UID.
 
-        Mirrors `POST /v1/users/assets/locations/minio`.
+        Calls `POST /v1/users/assets/locations/minio`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BackupLocations.create_minio", {
             "name": name,
@@ -723,23 +725,23 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a bucket of AWS S3.
+        """Replaces the settings of an AWS S3 backup location.
 
-        Mirrors `PUT /v1/users/assets/locations/s3/{uid}`.
+        Calls `PUT /v1/users/assets/locations/s3/{uid}`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -777,23 +779,23 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a bucket of MinIO.
+        """Replaces the settings of a MinIO backup location.
 
-        Mirrors `PUT /v1/users/assets/locations/minio/{uid}`.
+        Calls `PUT /v1/users/assets/locations/minio/{uid}`.
 
         Args:
-            name: The name.
+            name: The name of the backup location.
             bucket: The bucket's name.
-            credentials: The credentials.
-            region: The region.
-            ca_cert: The certificate authority of the store, in PEM.
-            s3_force_path_style: Whether the bucket stands in the path.
-            s3_url: The address of a store that is not AWS.
-            use_restic: Whether disks are copied file by file.
-            is_default: Whether it is the default.
-            kind: The kind, as a free word.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            region: The AWS region.
+            ca_cert: The PEM-encoded CA certificate of the object store.
+            s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
+            s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
+            use_restic: Whether to back up volumes file by file with restic.
+            is_default: Whether this is the default backup location.
+            kind: The type of the backup location, as a free-form string.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -821,12 +823,12 @@ class AsyncBackupLocations(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes a store the default.
+        """Sets the default backup location.
 
-        Mirrors `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
+        Calls `PATCH /v1/users/assets/locations/{type}/{uid}/default`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -835,12 +837,12 @@ class AsyncBackupLocations(Calls):
 
     @checked
     async def delete(self, uid: str | BackupLocation, *, timeout: float | timedelta | None = None) -> None:
-        """Removes a store of any kind. The backups in it stay.
+        """Deletes a backup location of any type. The backups stored in it are kept.
 
-        Mirrors `DELETE /v1/users/assets/locations/{uid}`.
+        Calls `DELETE /v1/users/assets/locations/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.
@@ -854,12 +856,12 @@ class AsyncBackupLocations(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.Reference]:
-        """The clusters whose backups a store keeps.
+        """Lists the clusters that use a backup location.
 
-        Mirrors `GET /v1/spectroclusters/features/backup/locations/{uid}`.
+        Calls `GET /v1/spectroclusters/features/backup/locations/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup location.

@@ -8,39 +8,39 @@ from .._model import Model
 
 
 class Certificate(Model):
-    """A certificate. Mirrors `v1Certificate`."""
+    """A control plane certificate and its expiry date. Mirrors `v1Certificate`."""
 
     __slots__ = ()
 
     @property
     def expiry(self) -> datetime | None:
-        """When it ends."""
+        """When the certificate expires."""
         return self._get("expiry")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the certificate."""
         return self._get("name")
 
 
 class CertificateAuthority(Model):
-    """A certificate authority and what it has signed. Mirrors `v1CertificateAuthority`."""
+    """A certificate authority (CA) and the certificates that it has signed. Mirrors `v1CertificateAuthority`."""
 
     __slots__ = ()
 
     @property
     def certificates(self) -> list[Certificate]:
-        """The certificates."""
+        """The certificates that this CA has signed."""
         return self._get("certificates")
 
     @property
     def expiry(self) -> datetime | None:
-        """When it ends."""
+        """When the certificate authority expires."""
         return self._get("expiry")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the certificate authority."""
         return self._get("name")
 
 
@@ -51,10 +51,10 @@ class NodeCertificates(Model):
 
     @property
     def authorities(self) -> list[CertificateAuthority]:
-        """The authorities and their certificates."""
+        """The certificate authorities (CAs) on the node, with the certificates that each has signed."""
         return self._get("authorities")
 
     @property
     def name(self) -> str:
-        """The node."""
+        """The name of the node."""
         return self._get("name")

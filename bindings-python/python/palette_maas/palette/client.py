@@ -15,13 +15,26 @@ from . import _by_hand
 
 
 class Client(_by_hand.Blocking):
-    """A client of Palette: its URL, such as `https://api.spectrocloud.com`, and an API key. Its calls block."""
+    """A client for Palette. It takes a URL, such as `https://api.spectrocloud.com`, and an API key. Its methods are blocking.
+
+    Collections such as `client.clusters` list and create objects. Handles such as `client.cluster("edge-lab")` act on
+    one object. Calls apply to a project or to the tenant; `project()` and `tenant()` change the scope. `call()` sends a
+    raw request to any endpoint. Use `AsyncClient` for asyncio.
+
+    ```python
+    from palette_maas import palette
+
+    with palette.Client.from_env() as client:  # Reads PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT.
+        for profile in client.cluster_profiles.list():
+            print(profile.metadata.name)
+    ```
+    """
 
     @decisive("url", "api_key", "project", unless="url")
     def __init__(
         self,
         url: str | None = None,
-        api_key: str | None = None,
+        api_key: str | Secret[str] | None = None,
         *,
         timeout: float | timedelta | None = None,
         connect_timeout: float | timedelta | None = None,
@@ -40,31 +53,32 @@ class Client(_by_hand.Blocking):
         project: str | None = None,
         clock: Clock | None = None,
     ) -> None:
-        """Nothing is sent yet. Without a URL and a key it is the client of `from_env`.
+        """Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.
 
         Args:
-            timeout: The longest time for one attempt, from sending to the last byte. Default 2 minutes. A list may take
-                six times as long in all, with no longer silence than this; default 5 minutes of silence.
-            connect_timeout: The longest time to connect. Default 10 seconds.
-            max_attempts: The most attempts of one call, the first included. Default 4.
-            max_in_flight: How many requests are under way at most. Default 8.
-            application: The application in the User-Agent, e.g. `provisioner/1.2`.
-            headers: Headers on every request, e.g. for tracing.
-            proxy: Goes through this proxy instead of what `HTTP_PROXY` and its kin say. Loopback never goes through
-                one.
-            no_proxy: Goes through no proxy.
-            ca_file: Trusts the authorities in this PEM file, beside the usual ones.
-            ca_pem: Trusts the authorities in this PEM text, beside the usual ones.
-            only_these_ca: Trusts only the authorities given here, not the usual ones.
-            client_identity_pem: Presents this certificate and private key, both in one PEM text.
-            server_name: Expects this name in the server's certificate instead of the URL's host.
-            danger_accept_any_certificate: Accepts any certificate from anybody: whoever sits on the path reads the API
-                key.
-            project: The project, by name or uid, that the calls apply to. Without one they apply to the tenant.
-            clock: The clock of waiters, for simulated servers.
+            timeout: Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes.
+                For a list, this is the maximum time without receiving data (default: 5 minutes), and the whole list can
+                take six times as long.
+            connect_timeout: Timeout for establishing a connection. Default: 10 seconds.
+            max_attempts: Maximum number of attempts for one call, including the first. Default: 4.
+            max_in_flight: Maximum number of concurrent requests. Default: 8.
+            application: The application name to add to the `User-Agent` header, such as `provisioner/1.2`.
+            headers: Extra headers to send with every request, for example for tracing.
+            proxy: The URL of the proxy to use, instead of `HTTP_PROXY` and related variables. Loopback requests bypass
+                the proxy.
+            no_proxy: Do not use a proxy, even if the environment configures one.
+            ca_file: Path of a PEM file with CA certificates to trust, in addition to the default CAs.
+            ca_pem: CA certificates to trust, as PEM text, in addition to the default CAs.
+            only_these_ca: Trust only the CAs in `ca_file` and `ca_pem`, not the default CAs.
+            client_identity_pem: The client certificate and its private key for mutual TLS, in one PEM text.
+            server_name: The name to verify in the server's certificate, instead of the host in the URL.
+            danger_accept_any_certificate: Disable certificate verification. Anyone who can intercept the connection can
+                then read the API key.
+            project: The name or UID of the project that calls apply to. By default, calls apply to the tenant.
+            clock: The clock that waits and timeouts use. Pass the simulator's clock in tests.
 
         Raises:
-            `InvalidInputError` names what is malformed.
+            `InvalidInputError` if an argument is malformed.
         """
         super().__init__(_native.Client.palette(None if url is None and api_key is None else (url, api_key), {
             "timeout": timeout,
@@ -105,7 +119,7 @@ class Client(_by_hand.Blocking):
         project: str | None = None,
         clock: Clock | None = None,
     ) -> Self:
-        """The client that `PALETTE_URL`, `PALETTE_API_KEY` and, if there is one, `PALETTE_PROJECT` describe. The arguments are those of the class."""
+        """Creates a client from the environment variables `PALETTE_URL`, `PALETTE_API_KEY` and, optionally, `PALETTE_PROJECT`. The keyword arguments are the same as the constructor's."""
         return cls._of(_native.Client.palette(None, {
             "timeout": timeout,
             "connect_timeout": connect_timeout,
@@ -134,17 +148,17 @@ class Client(_by_hand.Blocking):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Checks whether Palette can write to a log in AWS CloudWatch.
+        """Checks whether Palette can write to an AWS CloudWatch log.
 
-        Mirrors `POST /v1/clouds/aws/cloudwatch/validate`.
+        Calls `POST /v1/clouds/aws/cloudwatch/validate`.
 
         Args:
-            credentials: The credentials.
-            group: The log group.
-            region: The region.
-            stream: The log stream.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            group: The CloudWatch log group.
+            region: The AWS region.
+            stream: The CloudWatch log stream.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Client.validate_cloudwatch", {
             "credentials": credentials,
@@ -156,12 +170,12 @@ class Client(_by_hand.Blocking):
 
     @checked
     def download_logs(self, uid: str | palette.LogRequest, *, timeout: float | timedelta | None = None) -> bytes:
-        """Collected logs as an archive, by the uid of their `LogRequest`.
+        """Downloads collected logs as an archive. Pass the UID of the `LogRequest`.
 
-        Mirrors `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
+        Calls `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such log.
@@ -175,23 +189,24 @@ class Client(_by_hand.Blocking):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.LogInMethods:
-        """How the users of an organization log in; without a name those of the installation.
+        """Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
+        require credentials.
 
-        Mirrors `GET /v1/auth/org`.
+        Calls `GET /v1/auth/org`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Client.log_in_methods", {"organization": organization}, timeout)
 
     @checked
     def organizations(self, *, timeout: float | timedelta | None = None) -> list[palette.Organization]:
-        """The organizations that the credentials' user belongs to.
+        """Lists the organizations that the current user belongs to.
 
-        Mirrors `GET /v1/auth/orgs`.
+        Calls `GET /v1/auth/orgs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Client.organizations", {}, timeout)
 
@@ -204,16 +219,16 @@ class Client(_by_hand.Blocking):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Logs in with a password. From then on this client, and all that stem from the same one, use the session,
-        which renews itself before it ends.
+        """Logs in with an email address and password. The client and its clones then use the session, which is renewed
+        automatically before it expires.
 
-        The organization is needed if the address is known to several.
+        Pass `organization` if the email address belongs to several organizations.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if the password is wrong or a second factor is asked for, and as any call.
+            `UnauthorizedError` if the password is wrong or multi-factor authentication is required.
         """
         self._client.invoke("Client.log_in", {
             "email": email,
@@ -223,44 +238,45 @@ class Client(_by_hand.Blocking):
 
     @checked
     def whoami(self, *, timeout: float | timedelta | None = None) -> palette.User:
-        """Who the credentials belong to: the cheapest way to find out whether they are accepted.
+        """Gets the user that the credentials belong to. This is the cheapest way to check that the credentials are
+        valid.
 
-        Mirrors `GET /v1/users/info`.
+        Calls `GET /v1/users/info`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if they are not accepted.
+            `UnauthorizedError` if Palette rejects the credentials.
         """
         return self._client.invoke("Client.whoami", {}, timeout)
 
     @checked
     def my_roles(self, *, timeout: float | timedelta | None = None) -> list[palette.Reference]:
-        """The roles that the credentials have here: those in the tenant and, if the client works in a project, those in
-        the project, those that come from teams among them.
+        """Lists the current user's roles. Includes tenant roles, roles in the client's project if it has one, and roles
+        inherited from teams.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if they may not read users, which needs a role in the tenant.
+            `ForbiddenError` if you lack permission to read users, which requires a tenant role.
         """
         return self._client.invoke("Client.my_roles", {}, timeout)
 
     @property
     def api_keys(self) -> palette.ApiKeys:
-        """API keys."""
+        """Manages Palette API keys."""
         return palette.ApiKeys(self._client)
 
     @property
     def backup_locations(self) -> palette.BackupLocations:
-        """Stores that keep backups."""
+        """Manages backup locations, the object stores that hold backups."""
         return palette.BackupLocations(self._client)
 
     @property
     def basic_oci_registries(self) -> palette.BasicOciRegistries:
-        """OCI registries with a name and a password."""
+        """Manages OCI registries that use basic authentication."""
         return palette.BasicOciRegistries(self._client)
 
     @keyed(
@@ -280,22 +296,24 @@ class Client(_by_hand.Blocking):
         self,
         uid: str | palette.CloudAccount | palette.CloudAccountSummary,
     ) -> palette.CloudAccountHandle:
-        """One MAAS account, by its uid."""
+        """Operates on one MAAS cloud account, identified by UID or name."""
         return palette.CloudAccountHandle(self._client, uid=uid)
 
     @property
     def cloud_accounts(self) -> palette.CloudAccounts:
-        """MAAS accounts."""
+        """Lists, creates and validates MAAS cloud accounts."""
         return palette.CloudAccounts(self._client)
 
     @keyed("get", "update", "set_ssh_keys", "set_ntp_servers", "create_node_pool", "node_pools", "machine_uids")
     def cloud_config(self, uid: str | palette.CloudConfig | palette.CloudConfigSummary) -> palette.CloudConfigHandle:
-        """What a cluster asks of MAAS, by the uid in `spec.cloud_config_ref` of the cluster."""
+        """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
+        cluster's `spec.cloud_config_ref`.
+        """
         return palette.CloudConfigHandle(self._client, uid=uid)
 
     @property
     def cluster_groups(self) -> palette.ClusterGroups:
-        """Cluster groups."""
+        """Manages cluster groups."""
         return palette.ClusterGroups(self._client)
 
     @keyed(
@@ -383,7 +401,11 @@ class Client(_by_hand.Blocking):
         self,
         uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster,
     ) -> palette.ClusterHandle:
-        """One cluster, by its uid."""
+        """Operates on one cluster, identified by UID or name.
+
+        Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete it.
+        Creating the handle does not send a request.
+        """
         return palette.ClusterHandle(self._client, uid=uid)
 
     @keyed(
@@ -409,32 +431,37 @@ class Client(_by_hand.Blocking):
         self,
         uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile,
     ) -> palette.ClusterProfileHandle:
-        """One cluster profile, by its uid."""
+        """Operates on one cluster profile, identified by UID or as `name@version`."""
         return palette.ClusterProfileHandle(self._client, uid=uid)
 
     @property
     def cluster_profiles(self) -> palette.ClusterProfiles:
-        """Cluster profiles."""
+        """Lists, creates, imports and deletes cluster profiles."""
         return palette.ClusterProfiles(self._client)
 
     @property
     def cluster_templates(self) -> palette.ClusterTemplates:
-        """Cluster templates."""
+        """Manages cluster templates."""
         return palette.ClusterTemplates(self._client)
 
     @property
     def clusters(self) -> palette.Clusters:
-        """Clusters."""
+        """Lists, validates, creates and imports clusters.
+
+        To act on one existing cluster, use `ClusterHandle`.
+        """
         return palette.Clusters(self._client)
 
     @keyed("get", "create", "update", "delete")
     def data_sinks(self, tenant_uid: str) -> palette.DataSinks:
-        """The tenant's audit log in AWS CloudWatch, by the uid that `Client.whoami` tells."""
+        """Manages the export of the tenant's audit log to AWS CloudWatch. Get the tenant UID from
+        `Client.whoami`.
+        """
         return palette.DataSinks(self._client, tenant_uid=tenant_uid)
 
     @property
     def ecr_registries(self) -> palette.EcrRegistries:
-        """OCI registries of AWS (ECR)."""
+        """Manages OCI registries in Amazon ECR."""
         return palette.EcrRegistries(self._client)
 
     @keyed(
@@ -455,27 +482,30 @@ class Client(_by_hand.Blocking):
         "wait_running",
     )
     def gateway(self, uid: str | palette.Gateway) -> palette.GatewayHandle:
-        """One private cloud gateway, by its uid."""
+        """Operates on one Private Cloud Gateway, identified by UID or name.
+
+        Use the handle to configure, update and delete the gateway, and to validate MAAS credentials through it.
+        """
         return palette.GatewayHandle(self._client, uid=uid)
 
     @property
     def gateways(self) -> palette.Gateways:
-        """The tenant's private cloud gateways."""
+        """Lists, registers and migrates the tenant's Private Cloud Gateways."""
         return palette.Gateways(self._client)
 
     @property
     def helm_registries(self) -> palette.HelmRegistries:
-        """Registries of Helm charts."""
+        """Manages Helm chart registries."""
         return palette.HelmRegistries(self._client)
 
     @keyed("list", "create", "update", "delete")
     def ip_pools(self, gateway_uid: str | palette.Gateway) -> palette.IpPools:
-        """The pools of fixed addresses of one gateway."""
+        """Manages the static IP pools of one gateway."""
         return palette.IpPools(self._client, gateway_uid=gateway_uid)
 
     @property
     def maintenance_policies(self) -> palette.MaintenancePolicies:
-        """Maintenance policies."""
+        """Manages maintenance policies."""
         return palette.MaintenancePolicies(self._client)
 
     @keyed(
@@ -495,27 +525,30 @@ class Client(_by_hand.Blocking):
         cloud_config_uid: str | palette.CloudConfig | palette.CloudConfigSummary,
         pool: str | palette.NodePool,
     ) -> palette.NodePoolHandle:
-        """One node pool, by the uid of its cluster's cloud configuration and its name."""
+        """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+
+        Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+        """
         return palette.NodePoolHandle(self._client, cloud_config_uid=cloud_config_uid, pool=pool)
 
     @property
     def notifications(self) -> palette.Notifications:
-        """What waits for a decision, in the whole scope."""
+        """Manages the notifications in the client's project or tenant."""
         return palette.Notifications(self._client)
 
     @property
     def oci_registries(self) -> palette.OciRegistries:
-        """OCI registries of every kind."""
+        """Lists OCI registries of all types."""
         return palette.OciRegistries(self._client)
 
     @property
     def pack_registries(self) -> palette.PackRegistries:
-        """Registries of packs."""
+        """Lists and synchronizes pack registries."""
         return palette.PackRegistries(self._client)
 
     @property
     def packs(self) -> palette.Packs:
-        """The packs of all registries."""
+        """Searches and reads the packs in all registries."""
         return palette.Packs(self._client)
 
     @keyed("list", "create", "update", "replace", "delete")
@@ -523,47 +556,49 @@ class Client(_by_hand.Blocking):
         self,
         project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles,
     ) -> palette.ProjectMacros:
-        """The macros of one project."""
+        """Manages the macros of one project."""
         return palette.ProjectMacros(self._client, project_uid=project_uid)
 
     @property
     def projects(self) -> palette.Projects:
-        """Projects."""
+        """Manages projects."""
         return palette.Projects(self._client)
 
     @property
     def registries(self) -> palette.Registries:
-        """The registries of all kinds."""
+        """Lists and finds registries of all types."""
         return palette.Registries(self._client)
 
     @property
     def roles(self) -> palette.Roles:
-        """Roles."""
+        """Manages roles."""
         return palette.Roles(self._client)
 
     @keyed("get", "create", "update", "delete", "validate")
     def splunk_sinks(self, tenant_uid: str) -> palette.SplunkSinks:
-        """The tenant's audit log in Splunk, by the uid that `Client.whoami` tells."""
+        """Manages the export of the tenant's audit log to Splunk. Get the tenant UID from
+        `Client.whoami`.
+        """
         return palette.SplunkSinks(self._client, tenant_uid=tenant_uid)
 
     @property
     def ssh_keys(self) -> palette.SshKeys:
-        """SSH keys."""
+        """Manages SSH keys."""
         return palette.SshKeys(self._client)
 
     @property
     def tag_filters(self) -> palette.TagFilters:
-        """Tag filters of the tenant."""
+        """Manages the tenant's tag filters, which select resources for resource roles."""
         return palette.TagFilters(self._client)
 
     @property
     def teams(self) -> palette.Teams:
-        """Teams."""
+        """Manages teams."""
         return palette.Teams(self._client)
 
     @keyed("list", "create", "update", "replace", "delete")
     def tenant_macros(self, tenant_uid: str) -> palette.TenantMacros:
-        """The macros of the tenant."""
+        """Manages the macros of the tenant."""
         return palette.TenantMacros(self._client, tenant_uid=tenant_uid)
 
     @keyed(
@@ -587,28 +622,28 @@ class Client(_by_hand.Blocking):
         "update_resource_limits",
     )
     def tenant_settings(self, tenant_uid: str) -> palette.TenantSettings:
-        """Settings of the tenant, by the uid that `Client.whoami` tells."""
+        """Manages the tenant's settings. Get the tenant UID from `Client.whoami`."""
         return palette.TenantSettings(self._client, tenant_uid=tenant_uid)
 
     @property
     def users(self) -> palette.Users:
-        """Users of the tenant."""
+        """Manages the users of the tenant."""
         return palette.Users(self._client)
 
     @property
     def workspaces(self) -> palette.Workspaces:
-        """Workspaces of a project."""
+        """Manages the workspaces of a project."""
         return palette.Workspaces(self._client)
 
 
 class AsyncClient(_by_hand.Awaited):
-    """A client of Palette: its URL, such as `https://api.spectrocloud.com`, and an API key. Its calls are coroutines."""
+    """A client for Palette. It takes a URL, such as `https://api.spectrocloud.com`, and an API key. Its methods are coroutines."""
 
     @decisive("url", "api_key", "project", unless="url")
     def __init__(
         self,
         url: str | None = None,
-        api_key: str | None = None,
+        api_key: str | Secret[str] | None = None,
         *,
         timeout: float | timedelta | None = None,
         connect_timeout: float | timedelta | None = None,
@@ -627,31 +662,32 @@ class AsyncClient(_by_hand.Awaited):
         project: str | None = None,
         clock: Clock | None = None,
     ) -> None:
-        """Nothing is sent yet. Without a URL and a key it is the client of `from_env`.
+        """Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.
 
         Args:
-            timeout: The longest time for one attempt, from sending to the last byte. Default 2 minutes. A list may take
-                six times as long in all, with no longer silence than this; default 5 minutes of silence.
-            connect_timeout: The longest time to connect. Default 10 seconds.
-            max_attempts: The most attempts of one call, the first included. Default 4.
-            max_in_flight: How many requests are under way at most. Default 8.
-            application: The application in the User-Agent, e.g. `provisioner/1.2`.
-            headers: Headers on every request, e.g. for tracing.
-            proxy: Goes through this proxy instead of what `HTTP_PROXY` and its kin say. Loopback never goes through
-                one.
-            no_proxy: Goes through no proxy.
-            ca_file: Trusts the authorities in this PEM file, beside the usual ones.
-            ca_pem: Trusts the authorities in this PEM text, beside the usual ones.
-            only_these_ca: Trusts only the authorities given here, not the usual ones.
-            client_identity_pem: Presents this certificate and private key, both in one PEM text.
-            server_name: Expects this name in the server's certificate instead of the URL's host.
-            danger_accept_any_certificate: Accepts any certificate from anybody: whoever sits on the path reads the API
-                key.
-            project: The project, by name or uid, that the calls apply to. Without one they apply to the tenant.
-            clock: The clock of waiters, for simulated servers.
+            timeout: Timeout for one attempt, from sending the request to receiving the last byte. Default: 2 minutes.
+                For a list, this is the maximum time without receiving data (default: 5 minutes), and the whole list can
+                take six times as long.
+            connect_timeout: Timeout for establishing a connection. Default: 10 seconds.
+            max_attempts: Maximum number of attempts for one call, including the first. Default: 4.
+            max_in_flight: Maximum number of concurrent requests. Default: 8.
+            application: The application name to add to the `User-Agent` header, such as `provisioner/1.2`.
+            headers: Extra headers to send with every request, for example for tracing.
+            proxy: The URL of the proxy to use, instead of `HTTP_PROXY` and related variables. Loopback requests bypass
+                the proxy.
+            no_proxy: Do not use a proxy, even if the environment configures one.
+            ca_file: Path of a PEM file with CA certificates to trust, in addition to the default CAs.
+            ca_pem: CA certificates to trust, as PEM text, in addition to the default CAs.
+            only_these_ca: Trust only the CAs in `ca_file` and `ca_pem`, not the default CAs.
+            client_identity_pem: The client certificate and its private key for mutual TLS, in one PEM text.
+            server_name: The name to verify in the server's certificate, instead of the host in the URL.
+            danger_accept_any_certificate: Disable certificate verification. Anyone who can intercept the connection can
+                then read the API key.
+            project: The name or UID of the project that calls apply to. By default, calls apply to the tenant.
+            clock: The clock that waits and timeouts use. Pass the simulator's clock in tests.
 
         Raises:
-            `InvalidInputError` names what is malformed.
+            `InvalidInputError` if an argument is malformed.
         """
         super().__init__(_native.Client.palette(None if url is None and api_key is None else (url, api_key), {
             "timeout": timeout,
@@ -692,7 +728,7 @@ class AsyncClient(_by_hand.Awaited):
         project: str | None = None,
         clock: Clock | None = None,
     ) -> Self:
-        """The client that `PALETTE_URL`, `PALETTE_API_KEY` and, if there is one, `PALETTE_PROJECT` describe. The arguments are those of the class."""
+        """Creates a client from the environment variables `PALETTE_URL`, `PALETTE_API_KEY` and, optionally, `PALETTE_PROJECT`. The keyword arguments are the same as the constructor's."""
         return cls._of(_native.Client.palette(None, {
             "timeout": timeout,
             "connect_timeout": connect_timeout,
@@ -721,17 +757,17 @@ class AsyncClient(_by_hand.Awaited):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Checks whether Palette can write to a log in AWS CloudWatch.
+        """Checks whether Palette can write to an AWS CloudWatch log.
 
-        Mirrors `POST /v1/clouds/aws/cloudwatch/validate`.
+        Calls `POST /v1/clouds/aws/cloudwatch/validate`.
 
         Args:
-            credentials: The credentials.
-            group: The log group.
-            region: The region.
-            stream: The log stream.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The AWS credentials.
+            group: The CloudWatch log group.
+            region: The AWS region.
+            stream: The CloudWatch log stream.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Client.validate_cloudwatch", {
             "credentials": credentials,
@@ -743,12 +779,12 @@ class AsyncClient(_by_hand.Awaited):
 
     @checked
     async def download_logs(self, uid: str | palette.LogRequest, *, timeout: float | timedelta | None = None) -> bytes:
-        """Collected logs as an archive, by the uid of their `LogRequest`.
+        """Downloads collected logs as an archive. Pass the UID of the `LogRequest`.
 
-        Mirrors `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
+        Calls `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such log.
@@ -762,23 +798,24 @@ class AsyncClient(_by_hand.Awaited):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.LogInMethods:
-        """How the users of an organization log in; without a name those of the installation.
+        """Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
+        require credentials.
 
-        Mirrors `GET /v1/auth/org`.
+        Calls `GET /v1/auth/org`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Client.log_in_methods", {"organization": organization}, timeout)
 
     @checked
     async def organizations(self, *, timeout: float | timedelta | None = None) -> list[palette.Organization]:
-        """The organizations that the credentials' user belongs to.
+        """Lists the organizations that the current user belongs to.
 
-        Mirrors `GET /v1/auth/orgs`.
+        Calls `GET /v1/auth/orgs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Client.organizations", {}, timeout)
 
@@ -791,16 +828,16 @@ class AsyncClient(_by_hand.Awaited):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Logs in with a password. From then on this client, and all that stem from the same one, use the session,
-        which renews itself before it ends.
+        """Logs in with an email address and password. The client and its clones then use the session, which is renewed
+        automatically before it expires.
 
-        The organization is needed if the address is known to several.
+        Pass `organization` if the email address belongs to several organizations.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if the password is wrong or a second factor is asked for, and as any call.
+            `UnauthorizedError` if the password is wrong or multi-factor authentication is required.
         """
         await self._client.invoke("Client.log_in", {
             "email": email,
@@ -810,44 +847,45 @@ class AsyncClient(_by_hand.Awaited):
 
     @checked
     async def whoami(self, *, timeout: float | timedelta | None = None) -> palette.User:
-        """Who the credentials belong to: the cheapest way to find out whether they are accepted.
+        """Gets the user that the credentials belong to. This is the cheapest way to check that the credentials are
+        valid.
 
-        Mirrors `GET /v1/users/info`.
+        Calls `GET /v1/users/info`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `UnauthorizedError` if they are not accepted.
+            `UnauthorizedError` if Palette rejects the credentials.
         """
         return await self._client.invoke("Client.whoami", {}, timeout)
 
     @checked
     async def my_roles(self, *, timeout: float | timedelta | None = None) -> list[palette.Reference]:
-        """The roles that the credentials have here: those in the tenant and, if the client works in a project, those in
-        the project, those that come from teams among them.
+        """Lists the current user's roles. Includes tenant roles, roles in the client's project if it has one, and roles
+        inherited from teams.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if they may not read users, which needs a role in the tenant.
+            `ForbiddenError` if you lack permission to read users, which requires a tenant role.
         """
         return await self._client.invoke("Client.my_roles", {}, timeout)
 
     @property
     def api_keys(self) -> palette.AsyncApiKeys:
-        """API keys."""
+        """Manages Palette API keys."""
         return palette.AsyncApiKeys(self._client)
 
     @property
     def backup_locations(self) -> palette.AsyncBackupLocations:
-        """Stores that keep backups."""
+        """Manages backup locations, the object stores that hold backups."""
         return palette.AsyncBackupLocations(self._client)
 
     @property
     def basic_oci_registries(self) -> palette.AsyncBasicOciRegistries:
-        """OCI registries with a name and a password."""
+        """Manages OCI registries that use basic authentication."""
         return palette.AsyncBasicOciRegistries(self._client)
 
     @keyed(
@@ -867,12 +905,12 @@ class AsyncClient(_by_hand.Awaited):
         self,
         uid: str | palette.CloudAccount | palette.CloudAccountSummary,
     ) -> palette.AsyncCloudAccountHandle:
-        """One MAAS account, by its uid."""
+        """Operates on one MAAS cloud account, identified by UID or name."""
         return palette.AsyncCloudAccountHandle(self._client, uid=uid)
 
     @property
     def cloud_accounts(self) -> palette.AsyncCloudAccounts:
-        """MAAS accounts."""
+        """Lists, creates and validates MAAS cloud accounts."""
         return palette.AsyncCloudAccounts(self._client)
 
     @keyed("get", "update", "set_ssh_keys", "set_ntp_servers", "create_node_pool", "node_pools", "machine_uids")
@@ -880,12 +918,14 @@ class AsyncClient(_by_hand.Awaited):
         self,
         uid: str | palette.CloudConfig | palette.CloudConfigSummary,
     ) -> palette.AsyncCloudConfigHandle:
-        """What a cluster asks of MAAS, by the uid in `spec.cloud_config_ref` of the cluster."""
+        """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
+        cluster's `spec.cloud_config_ref`.
+        """
         return palette.AsyncCloudConfigHandle(self._client, uid=uid)
 
     @property
     def cluster_groups(self) -> palette.AsyncClusterGroups:
-        """Cluster groups."""
+        """Manages cluster groups."""
         return palette.AsyncClusterGroups(self._client)
 
     @keyed(
@@ -973,7 +1013,11 @@ class AsyncClient(_by_hand.Awaited):
         self,
         uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster,
     ) -> palette.AsyncClusterHandle:
-        """One cluster, by its uid."""
+        """Operates on one cluster, identified by UID or name.
+
+        Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete it.
+        Creating the handle does not send a request.
+        """
         return palette.AsyncClusterHandle(self._client, uid=uid)
 
     @keyed(
@@ -999,32 +1043,37 @@ class AsyncClient(_by_hand.Awaited):
         self,
         uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile,
     ) -> palette.AsyncClusterProfileHandle:
-        """One cluster profile, by its uid."""
+        """Operates on one cluster profile, identified by UID or as `name@version`."""
         return palette.AsyncClusterProfileHandle(self._client, uid=uid)
 
     @property
     def cluster_profiles(self) -> palette.AsyncClusterProfiles:
-        """Cluster profiles."""
+        """Lists, creates, imports and deletes cluster profiles."""
         return palette.AsyncClusterProfiles(self._client)
 
     @property
     def cluster_templates(self) -> palette.AsyncClusterTemplates:
-        """Cluster templates."""
+        """Manages cluster templates."""
         return palette.AsyncClusterTemplates(self._client)
 
     @property
     def clusters(self) -> palette.AsyncClusters:
-        """Clusters."""
+        """Lists, validates, creates and imports clusters.
+
+        To act on one existing cluster, use `ClusterHandle`.
+        """
         return palette.AsyncClusters(self._client)
 
     @keyed("get", "create", "update", "delete")
     def data_sinks(self, tenant_uid: str) -> palette.AsyncDataSinks:
-        """The tenant's audit log in AWS CloudWatch, by the uid that `Client.whoami` tells."""
+        """Manages the export of the tenant's audit log to AWS CloudWatch. Get the tenant UID from
+        `Client.whoami`.
+        """
         return palette.AsyncDataSinks(self._client, tenant_uid=tenant_uid)
 
     @property
     def ecr_registries(self) -> palette.AsyncEcrRegistries:
-        """OCI registries of AWS (ECR)."""
+        """Manages OCI registries in Amazon ECR."""
         return palette.AsyncEcrRegistries(self._client)
 
     @keyed(
@@ -1045,27 +1094,30 @@ class AsyncClient(_by_hand.Awaited):
         "wait_running",
     )
     def gateway(self, uid: str | palette.Gateway) -> palette.AsyncGatewayHandle:
-        """One private cloud gateway, by its uid."""
+        """Operates on one Private Cloud Gateway, identified by UID or name.
+
+        Use the handle to configure, update and delete the gateway, and to validate MAAS credentials through it.
+        """
         return palette.AsyncGatewayHandle(self._client, uid=uid)
 
     @property
     def gateways(self) -> palette.AsyncGateways:
-        """The tenant's private cloud gateways."""
+        """Lists, registers and migrates the tenant's Private Cloud Gateways."""
         return palette.AsyncGateways(self._client)
 
     @property
     def helm_registries(self) -> palette.AsyncHelmRegistries:
-        """Registries of Helm charts."""
+        """Manages Helm chart registries."""
         return palette.AsyncHelmRegistries(self._client)
 
     @keyed("list", "create", "update", "delete")
     def ip_pools(self, gateway_uid: str | palette.Gateway) -> palette.AsyncIpPools:
-        """The pools of fixed addresses of one gateway."""
+        """Manages the static IP pools of one gateway."""
         return palette.AsyncIpPools(self._client, gateway_uid=gateway_uid)
 
     @property
     def maintenance_policies(self) -> palette.AsyncMaintenancePolicies:
-        """Maintenance policies."""
+        """Manages maintenance policies."""
         return palette.AsyncMaintenancePolicies(self._client)
 
     @keyed(
@@ -1085,27 +1137,30 @@ class AsyncClient(_by_hand.Awaited):
         cloud_config_uid: str | palette.CloudConfig | palette.CloudConfigSummary,
         pool: str | palette.NodePool,
     ) -> palette.AsyncNodePoolHandle:
-        """One node pool, by the uid of its cluster's cloud configuration and its name."""
+        """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+
+        Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+        """
         return palette.AsyncNodePoolHandle(self._client, cloud_config_uid=cloud_config_uid, pool=pool)
 
     @property
     def notifications(self) -> palette.AsyncNotifications:
-        """What waits for a decision, in the whole scope."""
+        """Manages the notifications in the client's project or tenant."""
         return palette.AsyncNotifications(self._client)
 
     @property
     def oci_registries(self) -> palette.AsyncOciRegistries:
-        """OCI registries of every kind."""
+        """Lists OCI registries of all types."""
         return palette.AsyncOciRegistries(self._client)
 
     @property
     def pack_registries(self) -> palette.AsyncPackRegistries:
-        """Registries of packs."""
+        """Lists and synchronizes pack registries."""
         return palette.AsyncPackRegistries(self._client)
 
     @property
     def packs(self) -> palette.AsyncPacks:
-        """The packs of all registries."""
+        """Searches and reads the packs in all registries."""
         return palette.AsyncPacks(self._client)
 
     @keyed("list", "create", "update", "replace", "delete")
@@ -1113,47 +1168,49 @@ class AsyncClient(_by_hand.Awaited):
         self,
         project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles,
     ) -> palette.AsyncProjectMacros:
-        """The macros of one project."""
+        """Manages the macros of one project."""
         return palette.AsyncProjectMacros(self._client, project_uid=project_uid)
 
     @property
     def projects(self) -> palette.AsyncProjects:
-        """Projects."""
+        """Manages projects."""
         return palette.AsyncProjects(self._client)
 
     @property
     def registries(self) -> palette.AsyncRegistries:
-        """The registries of all kinds."""
+        """Lists and finds registries of all types."""
         return palette.AsyncRegistries(self._client)
 
     @property
     def roles(self) -> palette.AsyncRoles:
-        """Roles."""
+        """Manages roles."""
         return palette.AsyncRoles(self._client)
 
     @keyed("get", "create", "update", "delete", "validate")
     def splunk_sinks(self, tenant_uid: str) -> palette.AsyncSplunkSinks:
-        """The tenant's audit log in Splunk, by the uid that `Client.whoami` tells."""
+        """Manages the export of the tenant's audit log to Splunk. Get the tenant UID from
+        `Client.whoami`.
+        """
         return palette.AsyncSplunkSinks(self._client, tenant_uid=tenant_uid)
 
     @property
     def ssh_keys(self) -> palette.AsyncSshKeys:
-        """SSH keys."""
+        """Manages SSH keys."""
         return palette.AsyncSshKeys(self._client)
 
     @property
     def tag_filters(self) -> palette.AsyncTagFilters:
-        """Tag filters of the tenant."""
+        """Manages the tenant's tag filters, which select resources for resource roles."""
         return palette.AsyncTagFilters(self._client)
 
     @property
     def teams(self) -> palette.AsyncTeams:
-        """Teams."""
+        """Manages teams."""
         return palette.AsyncTeams(self._client)
 
     @keyed("list", "create", "update", "replace", "delete")
     def tenant_macros(self, tenant_uid: str) -> palette.AsyncTenantMacros:
-        """The macros of the tenant."""
+        """Manages the macros of the tenant."""
         return palette.AsyncTenantMacros(self._client, tenant_uid=tenant_uid)
 
     @keyed(
@@ -1177,15 +1234,15 @@ class AsyncClient(_by_hand.Awaited):
         "update_resource_limits",
     )
     def tenant_settings(self, tenant_uid: str) -> palette.AsyncTenantSettings:
-        """Settings of the tenant, by the uid that `Client.whoami` tells."""
+        """Manages the tenant's settings. Get the tenant UID from `Client.whoami`."""
         return palette.AsyncTenantSettings(self._client, tenant_uid=tenant_uid)
 
     @property
     def users(self) -> palette.AsyncUsers:
-        """Users of the tenant."""
+        """Manages the users of the tenant."""
         return palette.AsyncUsers(self._client)
 
     @property
     def workspaces(self) -> palette.AsyncWorkspaces:
-        """Workspaces of a project."""
+        """Manages the workspaces of a project."""
         return palette.AsyncWorkspaces(self._client)

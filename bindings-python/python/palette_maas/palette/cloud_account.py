@@ -15,33 +15,33 @@ from .._typing import NotRequired, TypedDict
 
 
 class CloudAccount(Model):
-    """A MAAS account. Mirrors `v1MaasAccount`."""
+    """A MAAS cloud account: the endpoint and API key that Palette uses to reach a MAAS region. Mirrors `v1MaasAccount`."""
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name, uid; the gateway is the annotation `overlordUid`."""
+        """The account's metadata, including its name and UID. The `overlordUid` annotation identifies its gateway."""
         return self._get("metadata")
 
     @property
     def spec(self) -> CloudAccountSpec:
-        """How MAAS is reached."""
+        """The MAAS endpoint and API key."""
         return self._get("spec")
 
     @property
     def status(self) -> CloudAccountStatus | None:
-        """Its state."""
+        """The current status of the cloud account."""
         return self._get("status")
 
     @other_name
@@ -56,70 +56,72 @@ class CloudAccount(Model):
 
 
 class CloudAccountSpec(Model):
-    """How MAAS is reached. Mirrors `v1MaasCloudAccount`."""
+    """The MAAS connection settings of a cloud account. Mirrors `v1MaasCloudAccount`."""
 
     __slots__ = ()
 
     @property
     def api_endpoint(self) -> str:
-        """MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`."""
+        """The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`."""
         return self._get("api_endpoint")
 
     @property
     def api_key(self) -> str | None:
-        """The MAAS API key; the server may send a mask in its place. Never sent back."""
+        """The MAAS API key. Palette may return a masked value, so the client never sends this value back."""
         return self._get("api_key")
 
     @property
     def preferred_subnets(self) -> list[str]:
-        """The subnets whose addresses the API server's DNS name prefers, in order."""
+        """The subnets to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name."""
         return self._get("preferred_subnets")
 
 
 class CloudAccountStatus(Model):
-    """The state of an account. Mirrors `v1CloudAccountStatus`."""
+    """The status of a cloud account. Mirrors `v1CloudAccountStatus`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> str:
-        """A free word."""
+        """The state of the cloud account, as a free-form string from Palette."""
         return self._get("state")
 
     @property
     def token_expiry(self) -> datetime | None:
-        """When the cloud's token ends, if there is one."""
+        """When the cloud provider's token expires, if the account uses a token."""
         return self._get("token_expiry")
 
     @property
     def token_generation_time(self) -> datetime | None:
-        """When the cloud's token was made, if there is one."""
+        """When the cloud provider's token was generated, if the account uses a token."""
         return self._get("token_generation_time")
 
 
 class CloudAccountSummary(Model):
-    """An account of any cloud at a glance. Mirrors `v1CloudAccountSummary`."""
+    """A summary of a cloud account of any cloud type. Mirrors `v1CloudAccountSummary`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """The cloud, e.g. `maas`."""
+        """The cloud type, such as `maas`."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name, uid; the annotation `scope` says whom it belongs to."""
+        """The account's metadata, including its name and UID. The `scope` annotation says whether a project or the tenant
+        owns it.
+        """
         return self._get("metadata")
 
     @property
     def spec(self) -> CloudAccountSummarySpec:
-        """Which account of the cloud it is."""
+        """Identifies the account at the cloud provider."""
         return self._get("spec")
 
     @property
     def status(self) -> CloudAccountStatus:
-        """Its state."""
+        """The current status of the cloud account."""
         return self._get("status")
 
     @other_name
@@ -134,31 +136,31 @@ class CloudAccountSummary(Model):
 
 
 class CloudAccountSummarySpec(Model):
-    """Which account of its cloud an account is. Mirrors `v1CloudAccountSummary.specSummary`."""
+    """Identifies a cloud account at its cloud provider. Mirrors `v1CloudAccountSummary.specSummary`."""
 
     __slots__ = ()
 
     @property
     def account_id(self) -> str:
-        """The account's id in the cloud."""
+        """The account ID at the cloud provider."""
         return self._get("account_id")
 
 
 class MaasCredentials(TypedDict):
-    """How a gateway reaches MAAS. Mirrors `v1MaasCloudAccount`."""
+    """The endpoint and API key that a gateway uses to connect to MAAS. Mirrors `v1MaasCloudAccount`."""
 
     endpoint: str
-    """MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`."""
+    """The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`."""
     api_key: str | Secret[str]
-    """The MAAS API key, `consumer:key:secret`."""
+    """The MAAS API key, in the form `consumer:key:secret`."""
     preferred_subnets: NotRequired[str | Sequence[str]]
-    """The subnets (CIDR) whose addresses the API server's DNS name prefers, in order."""
+    """The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class CloudAccountHandle(Handle):
-    """One MAAS account, by its uid."""
+    """Operates on one MAAS cloud account, identified by UID or name."""
 
     __slots__ = ()
 
@@ -166,17 +168,17 @@ class CloudAccountHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `CloudAccount`."""
+        """The identifier of the `CloudAccount`."""
         return self._keys["uid"]
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> CloudAccount:
-        """The account.
+        """Gets the cloud account.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -194,17 +196,19 @@ class CloudAccountHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the account.
+        """Replaces the cloud account's settings.
 
-        Mirrors `PUT /v1/cloudaccounts/maas/{uid}`.
+        Calls `PUT /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            name: The name; unique in its scope.
-            credentials: How MAAS is reached. The key has to be given at every update: the server does not give it back.
-            gateway_uid: The gateway that reaches MAAS. Without one, Palette itself tries to.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cloud account. Must be unique within its project or tenant.
+            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
+                it.
+            gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
+                MAAS directly.
+            labels: The labels of the cloud account. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -220,34 +224,34 @@ class CloudAccountHandle(Handle):
 
     @checked
     def rename(self, name: str, *, timeout: float | timedelta | None = None) -> None:
-        """Gives the account another name; the key need not be given.
+        """Renames the cloud account. You do not need to provide the MAAS API key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("CloudAccountHandle.rename", {"uid": self.uid, "name": name}, timeout)
 
     @checked
     def replace_key(self, api_key: str | Secret[str], *, timeout: float | timedelta | None = None) -> None:
-        """Gives the account another MAAS API key and leaves everything else as it is. The gateway tries the new key
-        first: if MAAS does not accept it, the account keeps the old one.
+        """Replaces the account's MAAS API key without changing other settings. The gateway validates the new key first.
+        If MAAS rejects it, the account keeps the old key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` with the gateway's reason if MAAS does not accept the key, and as any call.
+            `BadRequestError`, with the reason from the gateway, if MAAS rejects the key.
         """
         self._client.invoke("CloudAccountHandle.replace_key", {"uid": self.uid, "api_key": api_key}, timeout)
 
     @checked
     def set_location(self, latitude: float, longitude: float, *, timeout: float | timedelta | None = None) -> None:
-        """Says where the account's machines stand.
+        """Sets the geographic location of the account's machines.
 
-        Mirrors `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
+        Calls `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -260,26 +264,26 @@ class CloudAccountHandle(Handle):
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the account.
+        """Deletes the cloud account.
 
-        Mirrors `DELETE /v1/cloudaccounts/maas/{uid}`.
+        Calls `DELETE /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError`, or `StateConflictError` while clusters use it.
+            `NotFoundError` if the account does not exist. `StateConflictError` if clusters still use it.
         """
         self._client.invoke("CloudAccountHandle.delete", {"uid": self.uid}, timeout)
 
     @checked
     def zones(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasZone]:
-        """The availability zones.
+        """Lists the MAAS availability zones.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -288,12 +292,12 @@ class CloudAccountHandle(Handle):
 
     @checked
     def domains(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasDomain]:
-        """The DNS domains.
+        """Lists the MAAS DNS domains.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -302,12 +306,12 @@ class CloudAccountHandle(Handle):
 
     @checked
     def resource_pools(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasResourcePool]:
-        """The resource pools.
+        """Lists the MAAS resource pools.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -316,12 +320,12 @@ class CloudAccountHandle(Handle):
 
     @checked
     def subnets(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasSubnet]:
-        """The subnets.
+        """Lists the MAAS subnets.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -330,12 +334,12 @@ class CloudAccountHandle(Handle):
 
     @checked
     def tags(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasTag]:
-        """The tags.
+        """Lists the MAAS tags.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -344,7 +348,7 @@ class CloudAccountHandle(Handle):
 
 
 class AsyncCloudAccountHandle(Handle):
-    """One MAAS account, by its uid."""
+    """Operates on one MAAS cloud account, identified by UID or name."""
 
     __slots__ = ()
 
@@ -352,17 +356,17 @@ class AsyncCloudAccountHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `CloudAccount`."""
+        """The identifier of the `CloudAccount`."""
         return self._keys["uid"]
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> CloudAccount:
-        """The account.
+        """Gets the cloud account.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -380,17 +384,19 @@ class AsyncCloudAccountHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the account.
+        """Replaces the cloud account's settings.
 
-        Mirrors `PUT /v1/cloudaccounts/maas/{uid}`.
+        Calls `PUT /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            name: The name; unique in its scope.
-            credentials: How MAAS is reached. The key has to be given at every update: the server does not give it back.
-            gateway_uid: The gateway that reaches MAAS. Without one, Palette itself tries to.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cloud account. Must be unique within its project or tenant.
+            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
+                it.
+            gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
+                MAAS directly.
+            labels: The labels of the cloud account. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -406,23 +412,23 @@ class AsyncCloudAccountHandle(Handle):
 
     @checked
     async def rename(self, name: str, *, timeout: float | timedelta | None = None) -> None:
-        """Gives the account another name; the key need not be given.
+        """Renames the cloud account. You do not need to provide the MAAS API key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("CloudAccountHandle.rename", {"uid": self.uid, "name": name}, timeout)
 
     @checked
     async def replace_key(self, api_key: str | Secret[str], *, timeout: float | timedelta | None = None) -> None:
-        """Gives the account another MAAS API key and leaves everything else as it is. The gateway tries the new key
-        first: if MAAS does not accept it, the account keeps the old one.
+        """Replaces the account's MAAS API key without changing other settings. The gateway validates the new key first.
+        If MAAS rejects it, the account keeps the old key.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` with the gateway's reason if MAAS does not accept the key, and as any call.
+            `BadRequestError`, with the reason from the gateway, if MAAS rejects the key.
         """
         await self._client.invoke("CloudAccountHandle.replace_key", {"uid": self.uid, "api_key": api_key}, timeout)
 
@@ -434,12 +440,12 @@ class AsyncCloudAccountHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says where the account's machines stand.
+        """Sets the geographic location of the account's machines.
 
-        Mirrors `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
+        Calls `PATCH /v1/cloudaccounts/{uid}/geoLocation`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -452,26 +458,26 @@ class AsyncCloudAccountHandle(Handle):
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the account.
+        """Deletes the cloud account.
 
-        Mirrors `DELETE /v1/cloudaccounts/maas/{uid}`.
+        Calls `DELETE /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError`, or `StateConflictError` while clusters use it.
+            `NotFoundError` if the account does not exist. `StateConflictError` if clusters still use it.
         """
         await self._client.invoke("CloudAccountHandle.delete", {"uid": self.uid}, timeout)
 
     @checked
     async def zones(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasZone]:
-        """The availability zones.
+        """Lists the MAAS availability zones.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/azs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -480,12 +486,12 @@ class AsyncCloudAccountHandle(Handle):
 
     @checked
     async def domains(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasDomain]:
-        """The DNS domains.
+        """Lists the MAAS DNS domains.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/domains`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -494,12 +500,12 @@ class AsyncCloudAccountHandle(Handle):
 
     @checked
     async def resource_pools(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasResourcePool]:
-        """The resource pools.
+        """Lists the MAAS resource pools.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/resourcePools`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -508,12 +514,12 @@ class AsyncCloudAccountHandle(Handle):
 
     @checked
     async def subnets(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasSubnet]:
-        """The subnets.
+        """Lists the MAAS subnets.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/subnets`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -522,12 +528,12 @@ class AsyncCloudAccountHandle(Handle):
 
     @checked
     async def tags(self, *, timeout: float | timedelta | None = None) -> List[palette.MaasTag]:
-        """The tags.
+        """Lists the MAAS tags.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}/properties/tags`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -536,7 +542,7 @@ class AsyncCloudAccountHandle(Handle):
 
 
 class CloudAccounts(Calls):
-    """MAAS accounts."""
+    """Lists, creates and validates MAAS cloud accounts."""
 
     __slots__ = ()
 
@@ -550,14 +556,17 @@ class CloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[CloudAccount]:
-        """The accounts, page by page. Mirrors `GET /v1/cloudaccounts/maas`.
+        """Lists the MAAS cloud accounts, one page at a time.
+
+        Calls `GET /v1/cloudaccounts/maas`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer, like `metadata.uid,metadata.name`. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response, such as `metadata.uid,metadata.name`. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "CloudAccounts.list", {
             "filters": filters,
@@ -573,12 +582,12 @@ class CloudAccounts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> CloudAccount:
-        """One account, by its uid or its name.
+        """Gets a cloud account by UID or name.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -587,13 +596,13 @@ class CloudAccounts(Calls):
 
     @checked
     def find(self, name: str, *, timeout: float | timedelta | None = None) -> CloudAccount:
-        """The account with exactly this name.
+        """Finds a cloud account by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a cloud account with this name.
         """
         return self._client.invoke("CloudAccounts.find", {"name": name}, timeout)
 
@@ -608,21 +617,23 @@ class CloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates an account and returns its uid. In the tenant's scope (`tenant()` of the client) all projects may use
-        it.
+        """Creates a cloud account and returns its UID. An account created in tenant scope (with the client's
+        `tenant()`) is available to all projects.
 
-        Mirrors `POST /v1/cloudaccounts/maas`.
+        Calls `POST /v1/cloudaccounts/maas`.
 
         Args:
-            name: The name; unique in its scope.
-            credentials: How MAAS is reached. The key has to be given at every update: the server does not give it back.
-            gateway_uid: The gateway that reaches MAAS. Without one, Palette itself tries to.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cloud account. Must be unique within its project or tenant.
+            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
+                it.
+            gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
+                MAAS directly.
+            labels: The labels of the cloud account. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` and as any call.
+            `AlreadyExistsError` if the name is in use.
         """
         return self._client.invoke("CloudAccounts.create", {
             "name": name,
@@ -642,20 +653,21 @@ class CloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has Palette itself try these credentials, without a gateway; see `GatewayHandle.validate_account`. Nothing is
-        stored.
+        """Validates MAAS credentials directly from Palette, without a gateway. Nothing is stored. To validate through a
+        gateway, use `GatewayHandle.validate_account`.
 
-        Mirrors `POST /v1/clouds/maas/account/validate`.
+        Calls `POST /v1/clouds/maas/account/validate`.
 
         Args:
-            endpoint: MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`.
-            api_key: The MAAS API key, `consumer:key:secret`.
-            preferred_subnets: The subnets (CIDR) whose addresses the API server's DNS name prefers, in order.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` with the reason if MAAS does not accept them.
+            `BadRequestError`, with the reason, if MAAS rejects the credentials.
         """
         self._client.invoke("CloudAccounts.validate", {
             "endpoint": endpoint,
@@ -673,15 +685,16 @@ class CloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[CloudAccountSummary]:
-        """The accounts of all clouds at a glance, page by page.
+        """Lists summaries of the cloud accounts for all cloud types, one page at a time.
 
-        Mirrors `GET /v1/cloudaccounts/summary`.
+        Calls `GET /v1/cloudaccounts/summary`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "CloudAccounts.summaries", {
             "filters": filters,
@@ -691,7 +704,7 @@ class CloudAccounts(Calls):
 
 
 class AsyncCloudAccounts(Calls):
-    """MAAS accounts."""
+    """Lists, creates and validates MAAS cloud accounts."""
 
     __slots__ = ()
 
@@ -705,14 +718,17 @@ class AsyncCloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[CloudAccount]:
-        """The accounts, page by page. Mirrors `GET /v1/cloudaccounts/maas`.
+        """Lists the MAAS cloud accounts, one page at a time.
+
+        Calls `GET /v1/cloudaccounts/maas`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer, like `metadata.uid,metadata.name`. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response, such as `metadata.uid,metadata.name`. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "CloudAccounts.list", {
             "filters": filters,
@@ -728,12 +744,12 @@ class AsyncCloudAccounts(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> CloudAccount:
-        """One account, by its uid or its name.
+        """Gets a cloud account by UID or name.
 
-        Mirrors `GET /v1/cloudaccounts/maas/{uid}`.
+        Calls `GET /v1/cloudaccounts/maas/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud account.
@@ -742,13 +758,13 @@ class AsyncCloudAccounts(Calls):
 
     @checked
     async def find(self, name: str, *, timeout: float | timedelta | None = None) -> CloudAccount:
-        """The account with exactly this name.
+        """Finds a cloud account by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a cloud account with this name.
         """
         return await self._client.invoke("CloudAccounts.find", {"name": name}, timeout)
 
@@ -763,21 +779,23 @@ class AsyncCloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates an account and returns its uid. In the tenant's scope (`tenant()` of the client) all projects may use
-        it.
+        """Creates a cloud account and returns its UID. An account created in tenant scope (with the client's
+        `tenant()`) is available to all projects.
 
-        Mirrors `POST /v1/cloudaccounts/maas`.
+        Calls `POST /v1/cloudaccounts/maas`.
 
         Args:
-            name: The name; unique in its scope.
-            credentials: How MAAS is reached. The key has to be given at every update: the server does not give it back.
-            gateway_uid: The gateway that reaches MAAS. Without one, Palette itself tries to.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cloud account. Must be unique within its project or tenant.
+            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
+                it.
+            gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
+                MAAS directly.
+            labels: The labels of the cloud account. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` and as any call.
+            `AlreadyExistsError` if the name is in use.
         """
         return await self._client.invoke("CloudAccounts.create", {
             "name": name,
@@ -797,20 +815,21 @@ class AsyncCloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has Palette itself try these credentials, without a gateway; see `GatewayHandle.validate_account`. Nothing is
-        stored.
+        """Validates MAAS credentials directly from Palette, without a gateway. Nothing is stored. To validate through a
+        gateway, use `GatewayHandle.validate_account`.
 
-        Mirrors `POST /v1/clouds/maas/account/validate`.
+        Calls `POST /v1/clouds/maas/account/validate`.
 
         Args:
-            endpoint: MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`.
-            api_key: The MAAS API key, `consumer:key:secret`.
-            preferred_subnets: The subnets (CIDR) whose addresses the API server's DNS name prefers, in order.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` with the reason if MAAS does not accept them.
+            `BadRequestError`, with the reason, if MAAS rejects the credentials.
         """
         await self._client.invoke("CloudAccounts.validate", {
             "endpoint": endpoint,
@@ -828,15 +847,16 @@ class AsyncCloudAccounts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[CloudAccountSummary]:
-        """The accounts of all clouds at a glance, page by page.
+        """Lists summaries of the cloud accounts for all cloud types, one page at a time.
 
-        Mirrors `GET /v1/cloudaccounts/summary`.
+        Calls `GET /v1/cloudaccounts/summary`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "CloudAccounts.summaries", {
             "filters": filters,

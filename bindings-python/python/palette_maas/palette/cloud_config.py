@@ -12,33 +12,33 @@ from .._model import Model, other_name
 
 
 class CloudConfig(Model):
-    """The cloud configuration of a cluster. Mirrors `v1MaasCloudConfig`."""
+    """The cloud configuration of a cluster, which holds its MAAS settings and node pools. Mirrors `v1MaasCloudConfig`."""
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The cloud configuration's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> CloudConfigSpec:
-        """What is asked."""
+        """The cloud account, cluster-wide MAAS settings and node pools."""
         return self._get("spec")
 
     @property
     def status(self) -> CloudConfigStatus:
-        """What came of it."""
+        """The provisioning status and node image."""
         return self._get("status")
 
     @other_name
@@ -53,121 +53,123 @@ class CloudConfig(Model):
 
 
 class CloudConfigSpec(Model):
-    """What a cluster asks of MAAS. Mirrors `v1MaasCloudConfigSpec`."""
+    """The cloud account, cluster-wide MAAS settings and node pools of a cluster. Mirrors `v1MaasCloudConfigSpec`."""
 
     __slots__ = ()
 
     @property
     def cloud_account_ref(self) -> palette.Reference | None:
-        """The cloud account."""
+        """The cloud account that the cluster uses."""
         return self._get("cloud_account_ref")
 
     @property
     def cluster_config(self) -> MaasConfig:
-        """What holds for the whole cluster."""
+        """The MAAS settings that apply to the whole cluster."""
         return self._get("cluster_config")
 
     @property
     def node_pools(self) -> list[palette.NodePool]:
-        """The node pools."""
+        """The node pools of the cluster."""
         return self._get("node_pools")
 
 
 class CloudConfigStatus(Model):
-    """What came of it. Mirrors `v1MaasCloudConfigStatus`."""
+    """The provisioning status and node image of a cloud configuration. Mirrors `v1MaasCloudConfigStatus`."""
 
     __slots__ = ()
 
     @property
     def conditions(self) -> list[palette.Condition]:
-        """The steps."""
+        """The conditions that track provisioning."""
         return self._get("conditions")
 
     @property
     def node_image(self) -> NodeImage | None:
-        """The image of the nodes."""
+        """The OS image of the nodes."""
         return self._get("node_image")
 
     @property
     def source_image_id(self) -> str:
-        """The image that it was made from."""
+        """The ID of the source image that the node image was built from."""
         return self._get("source_image_id")
 
     @property
     def ansible_role_digest(self) -> str:
-        """The digest of the recipe that the image was made by."""
+        """The digest of the Ansible role that built the node image."""
         return self._get("ansible_role_digest")
 
     @property
     def is_addon_layer(self) -> bool:
-        """Whether add-ons are part of the image."""
+        """Whether the node image includes add-on layers."""
         return self._get("is_addon_layer")
 
     @property
     def role_digest(self) -> dict[str, str]:
-        """The digest of each recipe that the image was made by."""
+        """The digest of each Ansible role that built the node image."""
         return self._get("role_digest")
 
     @property
     def uses_capi_image(self) -> bool:
-        """Whether it is an image of Cluster API."""
+        """Whether the nodes use a Cluster API image."""
         return self._get("uses_capi_image")
 
 
 class MaasConfig(Model):
-    """What holds for the whole cluster. Mirrors `v1MaasClusterConfig`."""
+    """The MAAS settings that apply to a whole cluster. Mirrors `v1MaasClusterConfig`."""
 
     __slots__ = ()
 
     @property
     def domain(self) -> str:
-        """The DNS domain in MAAS; it cannot be changed."""
+        """The MAAS DNS domain. Cannot be changed after the cluster is created."""
         return self._get("domain")
 
     @property
     def ntp_servers(self) -> list[str]:
-        """NTP servers in place of the image's."""
+        """NTP servers that override those in the OS image."""
         return self._get("ntp_servers")
 
     @property
     def ssh_keys(self) -> list[str]:
-        """SSH keys of the user `spectro`."""
+        """The SSH public keys to install for the `spectro` user on each node."""
         return self._get("ssh_keys")
 
     @property
     def static_ip(self) -> bool:
-        """Whether nodes have fixed addresses from an IP pool."""
+        """Whether nodes get static IP addresses from an IP pool."""
         return self._get("static_ip")
 
     @property
     def enable_lxd_vm(self) -> bool:
-        """Whether the nodes are made hosts of LXD machines."""
+        """Whether to set up the nodes as hosts for LXD virtual machines."""
         return self._get("enable_lxd_vm")
 
     @property
     def cluster_api_configuration(self) -> str | None:
-        """YAML that overrides settings of Cluster API."""
+        """YAML that overrides Cluster API settings."""
         return self._get("cluster_api_configuration")
 
 
 class NodeImage(Model):
-    """An image. Mirrors `v1MaasImage`."""
+    """The OS image of a cluster's nodes. Mirrors `v1MaasImage`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the node image."""
         return self._get("name")
 
     @property
     def state(self) -> str:
-        """A free word."""
+        """The state of the node image, as a free-form string from Palette."""
         return self._get("state")
 
 
 class CloudConfigHandle(Handle):
-    """What a cluster asks of MAAS, by the uid in `spec.cloud_config_ref` of the cluster."""
+    """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
+    cluster's `spec.cloud_config_ref`.
+    """
 
     __slots__ = ()
 
@@ -175,18 +177,20 @@ class CloudConfigHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `CloudConfig`."""
+        """The identifier of the `CloudConfig`."""
         return self._keys["uid"]
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> CloudConfig:
-        """The configuration. Mirrors `GET /v1/cloudconfigs/maas/{configUid}`.
+        """Gets the cloud configuration.
+
+        Calls `GET /v1/cloudconfigs/maas/{configUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cloud configuration does not exist.
         """
         return self._client.invoke("CloudConfigHandle.get", {"uid": self.uid}, timeout)
 
@@ -203,19 +207,19 @@ class CloudConfigHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces what holds for the whole cluster: SSH keys, NTP servers. It replaces all nodes, one after the other.
+        """Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
 
-        Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
+        Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
 
         Args:
-            domain: The DNS domain in MAAS, as it is: it cannot be changed.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses from an IP pool.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The cluster's current MAAS DNS domain. It cannot be changed.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses from an IP pool.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud config.
@@ -233,25 +237,26 @@ class CloudConfigHandle(Handle):
 
     @checked
     def set_ssh_keys(self, keys: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Makes these the only SSH keys of the user `spectro`. It replaces all nodes, one after the other.
+        """Replaces the SSH keys of the `spectro` user. This repaves all nodes, one at a time.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `CloudConfigHandle.get` and `CloudConfigHandle.update`.
+            The same errors as `CloudConfigHandle.get` and `CloudConfigHandle.update`.
         """
         self._client.invoke("CloudConfigHandle.set_ssh_keys", {"uid": self.uid, "keys": keys}, timeout)
 
     @checked
     def set_ntp_servers(self, servers: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Makes these the only NTP servers; none means the image's. It replaces all nodes, one after the other.
+        """Replaces the cluster's NTP servers. An empty list restores those in the OS image. This repaves all nodes, one
+        at a time.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `CloudConfigHandle.get` and `CloudConfigHandle.update`.
+            The same errors as `CloudConfigHandle.get` and `CloudConfigHandle.update`.
         """
         self._client.invoke("CloudConfigHandle.set_ntp_servers", {"uid": self.uid, "servers": servers}, timeout)
 
@@ -290,43 +295,45 @@ class CloudConfigHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a node pool and returns its uid.
+        """Adds a node pool and returns its UID.
 
-        Mirrors `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
+        Calls `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
 
         Args:
-            name: The name; unique in the cluster.
-            resource_pool: The resource pool in MAAS; the empty text lets machines of all pools through.
+            name: The name of the node pool. Unique within the cluster.
+            resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
             size: The number of nodes. Required.
-            min_size: The least nodes, for autoscaling.
-            max_size: The most nodes, for autoscaling.
-            control_plane: Whether its nodes are the control plane.
-            workers_on_control_plane: Whether the control plane takes workloads; without effect on other pools.
-            labels: Labels of the pool itself. By default `control-plane` or `worker`.
-            min_cpu: CPU cores that a machine must have at least.
-            min_memory_mib: Memory that a machine must have at least, in MiB.
-            min_disk_gib: Disk that a machine must have at least, in GiB.
-            zones: The availability zones in MAAS.
-            tags: The tags in MAAS, all of which a machine must have.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            network: The network, with fixed addresses.
-            update_strategy: How nodes are replaced. By default expand first.
-            max_surge: The most extra nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            max_unavailable: The most missing nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            node_repave_interval: How long a node must be ready before the next one is replaced, in seconds. Worker
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling.
+            control_plane: Whether this is the control plane pool.
+            workers_on_control_plane: Whether control plane nodes also run workloads. Ignored for worker pools.
+            labels: The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`.
+            min_cpu: Minimum number of CPU cores for each machine.
+            min_memory_mib: Minimum memory for each machine, in MiB.
+            min_disk_gib: Minimum disk size for each machine, in GiB.
+            zones: The MAAS availability zones to allocate machines from.
+            tags: The MAAS tags that each machine must have. All must match.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            network: The network settings, for nodes with static IP addresses.
+            update_strategy: The rolling update strategy. Default: Expand First.
+            max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
                 pools only.
-            skip_kubernetes_upgrade: Whether the pool may stay on an older Kubernetes. Worker pools only.
-            taints: Taints of the nodes.
-            node_labels: Labels of the nodes.
-            node_annotations: Annotations of the nodes. Whether they work on MAAS depends on the server.
-            resource_tags: Tags of the resources.
-            architecture: The architecture. By default `amd64`.
-            kubeadm_configuration: YAML in place of the pack's settings of kubeadm. Worker pools only; whether it works
-                on MAAS depends on the server.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            health_check_configuration: YAML that overrides when a node counts as failed. Newer servers only.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            skip_kubernetes_upgrade: Whether the pool skips Kubernetes upgrades. Worker pools only.
+            taints: The Kubernetes taints to apply to the nodes.
+            node_labels: The Kubernetes labels to apply to the nodes.
+            node_annotations: The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette
+                version.
+            resource_tags: Additional tags for the pool's cloud resources.
+            architecture: The CPU architecture of the machines. Default: `amd64`.
+            kubeadm_configuration: YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only.
+                Support on MAAS depends on the Palette version.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            health_check_configuration: YAML that overrides the machine health check settings. Requires a recent Palette
+                version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud config.
@@ -366,24 +373,24 @@ class CloudConfigHandle(Handle):
 
     @checked
     def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
-        """The node pools, which are part of the configuration.
+        """Lists the node pools in the cloud configuration.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `CloudConfigHandle.get`.
+            The same errors as `CloudConfigHandle.get`.
         """
         return self._client.invoke("CloudConfigHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
     def machine_uids(self, *, timeout: float | timedelta | None = None) -> dict[str, palette.PoolMachines]:
-        """The uids of all machines of the cluster, by pool.
+        """Lists the UIDs of all machines in the cluster, grouped by node pool.
 
-        Mirrors `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
+        Calls `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -392,7 +399,9 @@ class CloudConfigHandle(Handle):
 
 
 class AsyncCloudConfigHandle(Handle):
-    """What a cluster asks of MAAS, by the uid in `spec.cloud_config_ref` of the cluster."""
+    """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
+    cluster's `spec.cloud_config_ref`.
+    """
 
     __slots__ = ()
 
@@ -400,18 +409,20 @@ class AsyncCloudConfigHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `CloudConfig`."""
+        """The identifier of the `CloudConfig`."""
         return self._keys["uid"]
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> CloudConfig:
-        """The configuration. Mirrors `GET /v1/cloudconfigs/maas/{configUid}`.
+        """Gets the cloud configuration.
+
+        Calls `GET /v1/cloudconfigs/maas/{configUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cloud configuration does not exist.
         """
         return await self._client.invoke("CloudConfigHandle.get", {"uid": self.uid}, timeout)
 
@@ -428,19 +439,19 @@ class AsyncCloudConfigHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces what holds for the whole cluster: SSH keys, NTP servers. It replaces all nodes, one after the other.
+        """Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
 
-        Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
+        Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
 
         Args:
-            domain: The DNS domain in MAAS, as it is: it cannot be changed.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses from an IP pool.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The cluster's current MAAS DNS domain. It cannot be changed.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses from an IP pool.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud config.
@@ -458,25 +469,26 @@ class AsyncCloudConfigHandle(Handle):
 
     @checked
     async def set_ssh_keys(self, keys: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Makes these the only SSH keys of the user `spectro`. It replaces all nodes, one after the other.
+        """Replaces the SSH keys of the `spectro` user. This repaves all nodes, one at a time.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `CloudConfigHandle.get` and `CloudConfigHandle.update`.
+            The same errors as `CloudConfigHandle.get` and `CloudConfigHandle.update`.
         """
         await self._client.invoke("CloudConfigHandle.set_ssh_keys", {"uid": self.uid, "keys": keys}, timeout)
 
     @checked
     async def set_ntp_servers(self, servers: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Makes these the only NTP servers; none means the image's. It replaces all nodes, one after the other.
+        """Replaces the cluster's NTP servers. An empty list restores those in the OS image. This repaves all nodes, one
+        at a time.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `CloudConfigHandle.get` and `CloudConfigHandle.update`.
+            The same errors as `CloudConfigHandle.get` and `CloudConfigHandle.update`.
         """
         await self._client.invoke("CloudConfigHandle.set_ntp_servers", {"uid": self.uid, "servers": servers}, timeout)
 
@@ -515,43 +527,45 @@ class AsyncCloudConfigHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a node pool and returns its uid.
+        """Adds a node pool and returns its UID.
 
-        Mirrors `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
+        Calls `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
 
         Args:
-            name: The name; unique in the cluster.
-            resource_pool: The resource pool in MAAS; the empty text lets machines of all pools through.
+            name: The name of the node pool. Unique within the cluster.
+            resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
             size: The number of nodes. Required.
-            min_size: The least nodes, for autoscaling.
-            max_size: The most nodes, for autoscaling.
-            control_plane: Whether its nodes are the control plane.
-            workers_on_control_plane: Whether the control plane takes workloads; without effect on other pools.
-            labels: Labels of the pool itself. By default `control-plane` or `worker`.
-            min_cpu: CPU cores that a machine must have at least.
-            min_memory_mib: Memory that a machine must have at least, in MiB.
-            min_disk_gib: Disk that a machine must have at least, in GiB.
-            zones: The availability zones in MAAS.
-            tags: The tags in MAAS, all of which a machine must have.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            network: The network, with fixed addresses.
-            update_strategy: How nodes are replaced. By default expand first.
-            max_surge: The most extra nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            max_unavailable: The most missing nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            node_repave_interval: How long a node must be ready before the next one is replaced, in seconds. Worker
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling.
+            control_plane: Whether this is the control plane pool.
+            workers_on_control_plane: Whether control plane nodes also run workloads. Ignored for worker pools.
+            labels: The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`.
+            min_cpu: Minimum number of CPU cores for each machine.
+            min_memory_mib: Minimum memory for each machine, in MiB.
+            min_disk_gib: Minimum disk size for each machine, in GiB.
+            zones: The MAAS availability zones to allocate machines from.
+            tags: The MAAS tags that each machine must have. All must match.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            network: The network settings, for nodes with static IP addresses.
+            update_strategy: The rolling update strategy. Default: Expand First.
+            max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
                 pools only.
-            skip_kubernetes_upgrade: Whether the pool may stay on an older Kubernetes. Worker pools only.
-            taints: Taints of the nodes.
-            node_labels: Labels of the nodes.
-            node_annotations: Annotations of the nodes. Whether they work on MAAS depends on the server.
-            resource_tags: Tags of the resources.
-            architecture: The architecture. By default `amd64`.
-            kubeadm_configuration: YAML in place of the pack's settings of kubeadm. Worker pools only; whether it works
-                on MAAS depends on the server.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            health_check_configuration: YAML that overrides when a node counts as failed. Newer servers only.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            skip_kubernetes_upgrade: Whether the pool skips Kubernetes upgrades. Worker pools only.
+            taints: The Kubernetes taints to apply to the nodes.
+            node_labels: The Kubernetes labels to apply to the nodes.
+            node_annotations: The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette
+                version.
+            resource_tags: Additional tags for the pool's cloud resources.
+            architecture: The CPU architecture of the machines. Default: `amd64`.
+            kubeadm_configuration: YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only.
+                Support on MAAS depends on the Palette version.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            health_check_configuration: YAML that overrides the machine health check settings. Requires a recent Palette
+                version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cloud config.
@@ -591,24 +605,24 @@ class AsyncCloudConfigHandle(Handle):
 
     @checked
     async def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
-        """The node pools, which are part of the configuration.
+        """Lists the node pools in the cloud configuration.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `CloudConfigHandle.get`.
+            The same errors as `CloudConfigHandle.get`.
         """
         return await self._client.invoke("CloudConfigHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
     async def machine_uids(self, *, timeout: float | timedelta | None = None) -> dict[str, palette.PoolMachines]:
-        """The uids of all machines of the cluster, by pool.
+        """Lists the UIDs of all machines in the cluster, grouped by node pool.
 
-        Mirrors `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
+        Calls `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.

@@ -15,147 +15,157 @@ from .._pages import AsyncPages, Pages
 
 
 ApplyAction = Literal["DownloadAndInstall", "DownloadAndInstallLater"]
-"""When a change of profiles is carried out. Mirrors `v1SpcApplySettings.actionType`.
+"""When Palette applies a profile change. Mirrors `v1SpcApplySettings.actionType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `DownloadAndInstall`: At once.
-* `DownloadAndInstallLater`: When it is asked for.
+* `DownloadAndInstall`: Apply the change immediately.
+* `DownloadAndInstallLater`: Defer the change until you explicitly apply it.
 """
 
 
 ClusterState = Literal["Pending", "Provisioning", "Running", "Deleting", "Deleted", "Error", "Importing", "Unknown"]
-"""Where a cluster is. Mirrors `v1ClusterState`.
+"""The lifecycle state of a cluster.
 
-Running does not mean healthy: that is in the overview's `Health`.
+A Running cluster is not necessarily healthy. Check `Health` in the cluster overview.
 
-A newer server may know more of them.
+Mirrors `v1ClusterState`.
 
-* `Pending`: Accepted; also while its gateway is busy.
-* `Provisioning`: Being provisioned.
-* `Running`: Provisioned.
-* `Deleting`: Being deleted.
-* `Deleted`: Deleted; the record stays for a while.
-* `Error`: Failed.
-* `Importing`: Being imported.
-* `Unknown`: Its agent does not report.
+A newer server may return other values.
+
+* `Pending`: The cluster was accepted, but provisioning has not started, for example because its gateway is busy.
+* `Provisioning`: The cluster is being provisioned.
+* `Running`: The cluster has been provisioned.
+* `Deleting`: The cluster is being deleted.
+* `Deleted`: The cluster has been deleted. Palette keeps its record for some time.
+* `Error`: The cluster is in an error state.
+* `Importing`: The cluster is being imported.
+* `Unknown`: The cluster's Palette agent is not reporting.
 """
 
 
 ClusterType = Literal["PureManage", "PureAttach", "AlloyMonitor", "AlloyAssist", "AlloyExtend"]
-"""Who manages a cluster. Mirrors `v1ClusterType` and, when read, the `Alloy…` values.
+"""How Palette manages a cluster. The `Alloy…` values appear only in responses.
 
-A newer server may know more of them.
+Mirrors `v1ClusterType`.
 
-* `PureManage`: Palette made it.
-* `PureAttach`: Palette was attached to it.
-* `AlloyMonitor`: Imported, watched only.
-* `AlloyAssist`: Imported, with add-ons.
-* `AlloyExtend`: Imported, fully managed.
+A newer server may return other values.
+
+* `PureManage`: Palette provisioned the cluster and manages it.
+* `PureAttach`: Palette is attached to a cluster that it did not provision.
+* `AlloyMonitor`: An imported cluster that Palette only monitors.
+* `AlloyAssist`: An imported cluster on which Palette manages add-ons.
+* `AlloyExtend`: An imported cluster that Palette fully manages.
 """
 
 
 class AddOnService(Model):
-    """A service of an add-on. Mirrors `v1SpectroClusterAddOnService`."""
+    """A service that an add-on exposes. Mirrors `v1SpectroClusterAddOnService`."""
 
     __slots__ = ()
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint of the service."""
         return self._get("endpoint")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the service."""
         return self._get("name")
 
 
 class ApiEndpoint(Model):
-    """Where an API server is. Mirrors `v1APIEndpoint`."""
+    """The endpoint of a Kubernetes API server. Mirrors `v1APIEndpoint`."""
 
     __slots__ = ()
 
     @property
     def host(self) -> str:
-        """The host."""
+        """The hostname or IP address of the API server."""
         return self._get("host")
 
     @property
     def port(self) -> int:
-        """The port."""
+        """The port of the API server."""
         return self._get("port")
 
 
 class ApplyStatus(Model):
-    """Whether a change of profiles waits. Mirrors `v1SpcApply`."""
+    """The status of a pending profile change on a cluster. Mirrors `v1SpcApply`."""
 
     __slots__ = ()
 
     @property
     def action_type(self) -> ApplyAction | None:
-        """When it is carried out."""
+        """Whether the change is applied immediately or deferred."""
         return self._get("action_type")
 
     @property
     def can_be_applied(self) -> bool:
-        """Whether it can be carried out."""
+        """Whether the change is ready to be applied."""
         return self._get("can_be_applied")
 
     @property
     def patch_applied_time(self) -> datetime | None:
-        """When it was last carried out."""
+        """When a profile change was last applied."""
         return self._get("patch_applied_time")
 
     @property
     def last_modified_time(self) -> datetime | None:
-        """When it last changed."""
+        """When the profile change was last modified."""
         return self._get("last_modified_time")
 
     @property
     def crd_digest(self) -> str:
-        """The digest of its definitions."""
+        """The digest of the custom resource definitions (CRDs)."""
         return self._get("crd_digest")
 
     @property
     def spc_hash(self) -> str:
-        """The digest of all profiles."""
+        """The hash of all profiles on the cluster."""
         return self._get("spc_hash")
 
     @property
     def spc_infra_hash(self) -> str:
-        """The digest of the infrastructure's profile."""
+        """The hash of the infrastructure profile."""
         return self._get("spc_infra_hash")
 
 
 class Cluster(Model):
-    """A cluster. Mirrors `v1SpectroCluster`."""
+    """A Kubernetes cluster that Palette manages.
+
+    `spec` holds the desired state and `status` the observed state. This is a snapshot from the time of the request. To
+    act on the cluster, use `ClusterHandle`.
+
+    Mirrors `v1SpectroCluster`.
+    """
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name, uid, labels; the gateway is the annotation `overlordUid`."""
+        """The cluster's metadata, including its name, UID and labels. The `overlordUid` annotation identifies its gateway."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterSpec:
-        """What it is to be."""
+        """The desired state of the cluster."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterStatus | None:
-        """How it is; for a moment after the creation there is none."""
+        """The observed state of the cluster. Briefly absent right after creation."""
         return self._get("status")
 
     @other_name
@@ -170,223 +180,223 @@ class Cluster(Model):
 
 
 class ClusterProfileStatusSummary(Model):
-    """What is to be known of a cluster's profiles. Mirrors `v1ProfileStatus`."""
+    """The status of a cluster's profiles. Mirrors `v1ProfileStatus`."""
 
     __slots__ = ()
 
     @property
     def has_user_macros(self) -> bool:
-        """Whether its values hold macros of the user."""
+        """Whether the pack values contain user-defined macros."""
         return self._get("has_user_macros")
 
 
 class ClusterSpec(Model):
-    """What a cluster is to be. Mirrors `v1SpectroClusterSpec`."""
+    """The desired state of a cluster. Mirrors `v1SpectroClusterSpec`."""
 
     __slots__ = ()
 
     @property
     def cloud_config_ref(self) -> palette.Reference | None:
-        """The cloud configuration."""
+        """A reference to the cluster's cloud configuration."""
         return self._get("cloud_config_ref")
 
     @property
     def cloud_type(self) -> str:
-        """The cloud, here `maas`."""
+        """The cloud type, which is `maas` for MAAS clusters."""
         return self._get("cloud_type")
 
     @property
     def cluster_type(self) -> ClusterType | None:
-        """Who manages it."""
+        """How Palette manages the cluster."""
         return self._get("cluster_type")
 
     @property
     def profiles(self) -> list[palette.ClusterProfileTemplate]:
-        """The attached profiles, as they were when they were attached."""
+        """The attached cluster profiles, as copied at the time they were attached."""
         return self._get("profiles")
 
     @property
     def cluster_config(self) -> palette.ClusterConfig:
-        """How it is managed: patches, time zone, location, resources."""
+        """The management settings, such as OS patching, time zone, location and namespaces."""
         return self._get("cluster_config")
 
     @property
     def template(self) -> TemplateReference | None:
-        """The cluster template that it is made of."""
+        """The cluster template that the cluster was created from."""
         return self._get("template")
 
 
 class ClusterStatus(Model):
-    """How a cluster is. Mirrors `v1SpectroClusterStatus`."""
+    """The observed state of a cluster. Mirrors `v1SpectroClusterStatus`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> ClusterState | None:
-        """Where it is."""
+        """The lifecycle state of the cluster."""
         return self._get("state")
 
     @property
     def conditions(self) -> list[palette.Condition]:
-        """The steps of its provisioning."""
+        """The conditions that track the cluster's provisioning."""
         return self._get("conditions")
 
     @property
     def packs(self) -> list[PackStatus]:
-        """The state of each pack."""
+        """The installation status of each pack."""
         return self._get("packs")
 
     @property
     def api_endpoints(self) -> list[ApiEndpoint]:
-        """Where its API server is."""
+        """The endpoints of the cluster's Kubernetes API server."""
         return self._get("api_endpoints")
 
     @property
     def repave(self) -> RepaveSummary | None:
-        """Whether a repave waits for approval."""
+        """The repave status, which shows whether a repave is waiting for approval."""
         return self._get("repave")
 
     @property
     def spc_apply(self) -> ApplyStatus | None:
-        """Whether a change of profiles waits to be carried out."""
+        """Shows whether a profile change is waiting to be applied."""
         return self._get("spc_apply")
 
     @property
     def services(self) -> list[LoadBalancerService]:
-        """Addresses of its services."""
+        """The load balancer services that the cluster exposes."""
         return self._get("services")
 
     @property
     def upgrades(self) -> list[Upgrade]:
-        """Past upgrades."""
+        """The upgrade history of the cluster."""
         return self._get("upgrades")
 
     @property
     def abort_timestamp(self) -> datetime | None:
-        """When its creation was aborted."""
+        """When the cluster's creation was aborted, if it was."""
         return self._get("abort_timestamp")
 
     @property
     def add_on_services(self) -> list[AddOnService]:
-        """Services of its add-ons."""
+        """The services that the cluster's add-ons expose."""
         return self._get("add_on_services")
 
     @property
     def import_status(self) -> palette.ClusterImport | None:
-        """How far its import is."""
+        """The import status, for an imported cluster."""
         return self._get("import_status")
 
     @property
     def fips(self) -> palette.ClusterFips | None:
-        """Whether it follows FIPS."""
+        """The FIPS compliance of the cluster."""
         return self._get("fips")
 
     @property
     def location(self) -> palette.ClusterLocation | None:
-        """Where it stands."""
+        """The geographic location of the cluster."""
         return self._get("location")
 
     @property
     def profile_status(self) -> ClusterProfileStatusSummary | None:
-        """What is to be known of its profiles."""
+        """The status of the cluster's profiles."""
         return self._get("profile_status")
 
     @property
     def virtual_clusters(self) -> palette.VirtualClusters | None:
-        """Virtual clusters on it, or the cluster that it runs on."""
+        """The virtual clusters on this cluster or, for a virtual cluster, its host cluster."""
         return self._get("virtual_clusters")
 
 
 class LoadBalancerService(Model):
-    """The address of a service. Mirrors `v1LoadBalancerService`."""
+    """A load balancer service on a cluster. Mirrors `v1LoadBalancerService`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the service."""
         return self._get("name")
 
     @property
     def host(self) -> str:
-        """The host or address."""
+        """The hostname or IP address of the service."""
         return self._get("host")
 
     @property
     def ports(self) -> list[ServicePort]:
-        """The ports."""
+        """The ports that the service exposes."""
         return self._get("ports")
 
 
 class PackManifestStatus(Model):
-    """The state of a manifest of a pack. Mirrors `v1ClusterPackManifestStatus`."""
+    """The status of one manifest in a pack. Mirrors `v1ClusterPackManifestStatus`."""
 
     __slots__ = ()
 
     @property
     def condition(self) -> palette.Condition | None:
-        """How it is."""
+        """The condition that shows the state of the manifest."""
         return self._get("condition")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the manifest."""
         return self._get("name")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the manifest."""
         return self._get("uid")
 
 
 class PackStatus(Model):
-    """The state of a pack on a cluster. Mirrors `v1ClusterPackStatus`."""
+    """The installation status of a pack on a cluster. Mirrors `v1ClusterPackStatus`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The pack."""
+        """The name of the pack."""
         return self._get("name")
 
     @property
     def version(self) -> str:
-        """Its version."""
+        """The version of the pack."""
         return self._get("version")
 
     @property
     def profile_uid(self) -> str:
-        """The profile that it belongs to."""
+        """The UID of the profile that contains the pack."""
         return self._get("profile_uid")
 
     @property
     def kind(self) -> str:
-        """Its kind."""
+        """The pack type, such as `spectro` or `helm`."""
         return self._get("kind")
 
     @property
     def condition(self) -> palette.Condition | None:
-        """Whether it is ready."""
+        """The condition that shows whether the pack is ready."""
         return self._get("condition")
 
     @property
     def start_time(self) -> datetime | None:
-        """When its installation began."""
+        """When installation of the pack started."""
         return self._get("start_time")
 
     @property
     def end_time(self) -> datetime | None:
-        """When its installation ended."""
+        """When installation of the pack finished."""
         return self._get("end_time")
 
     @property
     def services(self) -> list[LoadBalancerService]:
-        """Addresses of its services."""
+        """The load balancer services that the pack exposes."""
         return self._get("services")
 
     @property
     def manifests(self) -> list[PackManifestStatus]:
-        """The state of its manifests."""
+        """The status of the pack's manifests."""
         return self._get("manifests")
 
     @other_name
@@ -396,66 +406,70 @@ class PackStatus(Model):
 
 
 class RepaveSummary(Model):
-    """Whether a repave waits. Mirrors `v1ClusterRepaveStatus`."""
+    """The repave status of a cluster. Mirrors `v1ClusterRepaveStatus`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> palette.RepaveState | None:
-        """Where it is."""
+        """The approval state of the repave."""
         return self._get("state")
 
 
 class ServicePort(Model):
-    """A port. Mirrors `v1ServicePort`."""
+    """A port that a service exposes. Mirrors `v1ServicePort`."""
 
     __slots__ = ()
 
     @property
     def port(self) -> int:
-        """The number."""
+        """The port number."""
         return self._get("port")
 
     @property
     def protocol(self) -> str:
-        """The protocol."""
+        """The protocol of the port, such as TCP."""
         return self._get("protocol")
 
 
 class TemplateReference(Model):
-    """The cluster template that a cluster is made of. Mirrors `v1SpectroClusterTemplateRef`."""
+    """A reference to the cluster template that a cluster was created from. Mirrors `v1SpectroClusterTemplateRef`."""
 
     __slots__ = ()
 
     @property
     def project_uid(self) -> str:
-        """The project's uid."""
+        """The UID of the project."""
         return self._get("project_uid")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the cluster template."""
         return self._get("uid")
 
 
 class Upgrade(Model):
-    """A past upgrade. Mirrors `v1Upgrades`."""
+    """An entry in a cluster's upgrade history. Mirrors `v1Upgrades`."""
 
     __slots__ = ()
 
     @property
     def reason(self) -> list[str]:
-        """Why."""
+        """The reasons for the upgrade."""
         return self._get("reason")
 
     @property
     def timestamp(self) -> datetime | None:
-        """When."""
+        """When the upgrade happened."""
         return self._get("timestamp")
 
 
 class ClusterHandle(Handle):
-    """One cluster, by its uid."""
+    """Operates on one cluster, identified by UID or name.
+
+    Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete it.
+    Creating the handle does not send a request.
+    """
 
     __slots__ = ()
 
@@ -463,15 +477,15 @@ class ClusterHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `Cluster`."""
+        """The identifier of the `Cluster`."""
         return self._keys["uid"]
 
     @checked
     def backups(self, *, timeout: float | timedelta | None = None) -> palette.Backups | None:
-        """The cluster's backups, and when they are made by themselves; nothing if there never was one.
+        """Gets the cluster's backup schedule and backups. Returns `None` if the cluster has never had a backup.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterHandle.backups", {"uid": self.uid}, timeout)
 
@@ -492,21 +506,21 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says when backups are made by themselves, and what they hold.
+        """Sets the schedule and content of the cluster's backups.
 
         Args:
-            location_uid: Where they are stored.
-            prefix: The prefix of the backups' names.
+            location_uid: The UID of the backup location.
+            prefix: The prefix for backup names.
             name: The backup's name.
-            location_name: The location's name.
-            location_kind: The location's kind, e.g. `s3` or `minio`.
-            schedule: When, in cron's syntax.
-            keep_hours: How long they are kept, in hours.
-            include_all_disks: Whether disks are included.
-            cluster_resources: Which cluster-wide resources are included.
-            namespaces: The namespaces; all if there are none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            location_name: The name of the backup location.
+            location_kind: The type of the backup location, such as `s3` or `minio`.
+            schedule: The schedule, as a cron expression.
+            keep_hours: The retention period of the backups, in hours.
+            include_all_disks: Whether the backup includes persistent volumes.
+            cluster_resources: Which cluster-scoped resources the backup includes.
+            namespaces: The namespaces to back up. Empty means all namespaces.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("ClusterHandle.set_backup_policy", {
             "uid": self.uid,
@@ -525,12 +539,12 @@ class ClusterHandle(Handle):
 
     @checked
     def remove_backup_policy(self, *, timeout: float | timedelta | None = None) -> None:
-        """Makes no more backups by itself. Those that there are stay.
+        """Removes the cluster's backup schedule. Existing backups are kept.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup`.
+        Calls `DELETE /v1/spectroclusters/{uid}/features/backup`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -554,23 +568,23 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Makes a backup now and returns the request's uid for `ClusterHandle.wait_backup`.
+        """Starts an on-demand backup. Returns the request UID to pass to `ClusterHandle.wait_backup`.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
+        Calls `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
 
         Args:
-            location_uid: Where they are stored.
-            prefix: The prefix of the backups' names.
+            location_uid: The UID of the backup location.
+            prefix: The prefix for backup names.
             name: The backup's name.
-            location_name: The location's name.
-            location_kind: The location's kind, e.g. `s3` or `minio`.
-            schedule: When, in cron's syntax.
-            keep_hours: How long they are kept, in hours.
-            include_all_disks: Whether disks are included.
-            cluster_resources: Which cluster-wide resources are included.
-            namespaces: The namespaces; all if there are none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            location_name: The name of the backup location.
+            location_kind: The type of the backup location, such as `s3` or `minio`.
+            schedule: The schedule, as a cron expression.
+            keep_hours: The retention period of the backups, in hours.
+            include_all_disks: Whether the backup includes persistent volumes.
+            cluster_resources: Which cluster-scoped resources the backup includes.
+            namespaces: The namespaces to back up. Empty means all namespaces.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -600,16 +614,18 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.BackupRequest:
-        """Waits until a backup that was asked for is made.
+        """Waits until a requested backup has finished.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("ClusterHandle.wait_backup", {
             "uid": self.uid,
@@ -627,12 +643,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a backup.
+        """Deletes a backup of the cluster.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -645,10 +661,10 @@ class ClusterHandle(Handle):
 
     @checked
     def restores(self, *, timeout: float | timedelta | None = None) -> palette.Restores | None:
-        """What was restored to this cluster; nothing if nothing ever was.
+        """Gets the restore history of the cluster. Returns `None` if nothing has been restored to it.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterHandle.restores", {"uid": self.uid}, timeout)
 
@@ -666,21 +682,21 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Restores a backup of this cluster, here or elsewhere, and returns the request's uid for
-        `ClusterHandle.wait_restore` of the cluster that it is restored to.
+        """Restores a backup of this cluster to the same or another cluster. Returns the request UID to pass to
+        `ClusterHandle.wait_restore` on the destination cluster.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
+        Calls `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
 
         Args:
             backup_name: The backup's name.
-            backup_request_uid: The uid of the request that made the backup.
-            cluster_uid: The cluster to restore to.
-            cluster_resources: Which cluster-wide resources are restored.
-            namespaces: The namespaces to restore; all if there are none.
-            preserve_node_ports: Whether services keep their node ports.
-            restore_pvs: Whether disks are restored.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            backup_request_uid: The UID of the request that created the backup.
+            cluster_uid: The UID of the cluster to restore to.
+            cluster_resources: Which cluster-scoped resources to restore.
+            namespaces: The namespaces to restore. Empty means all namespaces.
+            preserve_node_ports: Whether restored services keep their original node ports.
+            restore_pvs: Whether to restore persistent volumes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -707,16 +723,18 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Restore:
-        """Waits until a backup is restored to this cluster.
+        """Waits until a restore to this cluster has finished.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("ClusterHandle.wait_restore", {
             "uid": self.uid,
@@ -728,40 +746,41 @@ class ClusterHandle(Handle):
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> Cluster:
-        """The cluster.
+        """Gets the cluster.
 
-        Mirrors `GET /v1/spectroclusters/{uid}`.
+        Calls `GET /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return self._client.invoke("ClusterHandle.get", {"uid": self.uid}, timeout)
 
     @checked
     def state(self, *, timeout: float | timedelta | None = None) -> ClusterState | None:
-        """Where the cluster is, alone: the cheapest request. Nothing for a moment after the creation.
+        """Gets only the lifecycle state of the cluster. This is the cheapest status request. Briefly returns `None`
+        right after creation.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/status`.
+        Calls `GET /v1/spectroclusters/{uid}/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return self._client.invoke("ClusterHandle.state", {"uid": self.uid}, timeout)
 
     @checked
     def summary(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """The cluster at a glance, without its health.
+        """Gets a summary of the cluster, without its health.
 
-        Mirrors `GET /v1/dashboard/spectroclusters/{uid}`.
+        Calls `GET /v1/dashboard/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -770,58 +789,60 @@ class ClusterHandle(Handle):
 
     @checked
     def overview(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """The cluster at a glance, with its health.
+        """Gets a summary of the cluster, including its health.
 
-        Mirrors `GET /v1/dashboard/spectroclusters/{uid}/overview`.
+        Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return self._client.invoke("ClusterHandle.overview", {"uid": self.uid}, timeout)
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the cluster and releases its machines; see `ClusterHandle.wait_deleted`. Its gateway must run.
+        """Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
+        `ClusterHandle.wait_deleted` to wait for the result.
 
-        The same call aborts a cluster that is still being provisioned.
+        If the cluster is still being provisioned, this aborts provisioning.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         self._client.invoke("ClusterHandle.delete", {"uid": self.uid}, timeout)
 
     @checked
     def force_delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Forgets a cluster whose deletion is stuck. Machines and addresses stay behind and have to be cleaned by hand.
+        """Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
+        clean them up manually.
 
-        The server allows it after 15 minutes in `Deleting`.
+        Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` or `BadRequestError` if it is too early.
+            `StateConflictError` or `BadRequestError` if the cluster has not been deleting for long enough.
         """
         self._client.invoke("ClusterHandle.force_delete", {"uid": self.uid}, timeout)
 
     @checked
     def certificates(self, *, timeout: float | timedelta | None = None) -> list[palette.NodeCertificates]:
-        """The certificates of the control plane, by node.
+        """Lists the control plane certificates of each node.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/k8certificates`.
+        Calls `GET /v1/spectroclusters/{uid}/k8certificates`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such certificate.
@@ -830,12 +851,12 @@ class ClusterHandle(Handle):
 
     @checked
     def renew_certificates(self, *, timeout: float | timedelta | None = None) -> None:
-        """Renews the certificates of the control plane, node after node.
+        """Renews the control plane certificates, one node at a time.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
+        Calls `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such certificate.
@@ -851,21 +872,22 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy, which is not the same moment.
+        """Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
 
-        Conditions that are not yet true are reported as progress: Palette tries for ever, and a failed step may
-        heal. A repave that waits for approval ends the wait, since nothing happens until
+        Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
+        The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
         `ClusterHandle.approve_repave`.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason (an error, a deletion, a repave that waits for approval),
-                `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the cluster fails, is deleted or has a repave waiting
+                for approval. `TimeoutError` if the wait times out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("ClusterHandle.wait_running_and_healthy", {
             "uid": self.uid,
@@ -883,16 +905,18 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the cluster is gone: its state is `Deleted`, or the server no longer knows it.
+        """Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         self._client.invoke("ClusterHandle.wait_deleted", {
             "uid": self.uid,
@@ -903,12 +927,12 @@ class ClusterHandle(Handle):
 
     @checked
     def import_manifest(self, *, timeout: float | timedelta | None = None) -> bytes:
-        """What to apply to a cluster (`kubectl apply -f`) that is to be imported: YAML with secrets in it.
+        """Gets the manifest that imports the cluster. Apply it with `kubectl apply -f`. The YAML contains secrets.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/import/manifest`.
+        Calls `GET /v1/spectroclusters/{uid}/import/manifest`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -917,12 +941,12 @@ class ClusterHandle(Handle):
 
     @checked
     def manage_imported(self, *, timeout: float | timedelta | None = None) -> None:
-        """Has Palette manage an imported cluster that it only watched.
+        """Upgrades a read-only imported cluster to full management by Palette.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
+        Calls `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -940,18 +964,19 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[palette.Notification]:
-        """What waits for a decision on this cluster, page by page. A gateway's notifications are those of the cluster
-        that it runs on.
+        """Lists the cluster's notifications, one page at a time. For a gateway's notifications, use the cluster that
+        the gateway runs on.
 
-        Mirrors `GET /v1/notifications/{objectKind}/{objectUid}`.
+        Calls `GET /v1/notifications/{objectKind}/{objectUid}`.
 
         Args:
-            is_done: Settled ones, or those that wait. By default both.
-            filters: A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.creationTimestamp=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_done: Whether to list only resolved (true) or only open (false) notifications. Default: both.
+            filters: A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or
+                `OR`, without spaces.
+            order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -975,17 +1000,18 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes name, labels and annotations. To change one of them see `ClusterHandle.set_tags` and
-        `ClusterHandle.set_description`.
+        """Updates the cluster's name, labels and annotations. To change only tags or the description, use
+        `ClusterHandle.set_tags` or `ClusterHandle.set_description`.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/metadata`.
+        Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
 
         Args:
-            name: The name.
-            annotations: All annotations, among them `description`. An empty map takes them away.
-            labels: All labels; the console shows them as tags. An empty map takes them away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster.
+            annotations: The complete set of annotations, including `description`. An empty map removes all annotations.
+            labels: The complete set of labels, which the Palette console shows as tags. An empty map removes all
+                labels.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1000,10 +1026,10 @@ class ClusterHandle(Handle):
 
     @checked
     def set_tags(self, tags: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Makes these the cluster's tags: `key:value`, or `key` alone.
+        """Replaces the cluster's tags. Write each tag as `key:value` or `key`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("ClusterHandle.set_tags", {"uid": self.uid, "tags": tags}, timeout)
 
@@ -1012,18 +1038,18 @@ class ClusterHandle(Handle):
         """Sets the cluster's description.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("ClusterHandle.set_description", {"uid": self.uid, "text": text}, timeout)
 
     @checked
     def set_meta_attribute(self, text: str, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the free text about the cluster.
+        """Sets the free-form text (meta attribute) that is stored with the cluster.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1043,19 +1069,19 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says where the cluster stands.
+        """Sets the geographic location of the cluster.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/location`.
+        Calls `PUT /v1/spectroclusters/{uid}/location`.
 
         Args:
-            country_code: The country's code.
-            country_name: The country's name.
-            region_code: The region's code.
-            region_name: The region's name.
+            country_code: The country code.
+            country_name: The country name.
+            region_code: The region code.
+            region_name: The region name.
             latitude: The latitude, in degrees.
             longitude: The longitude, in degrees.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1073,12 +1099,12 @@ class ClusterHandle(Handle):
 
     @checked
     def set_timezone(self, timezone: str, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the time zone of all schedules, e.g. `Europe/Berlin`.
+        """Sets the time zone for all of the cluster's schedules, such as `Europe/Berlin`.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1096,17 +1122,17 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says when the nodes' operating system is patched: by a schedule, at the first boot, or once.
+        """Sets when the nodes get OS patches: on a schedule, at first boot, or once.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
 
         Args:
-            on_boot: When a node first boots.
-            reboot_if_required: Whether to boot again if a patch asks for it.
-            schedule: When, in cron's syntax.
-            once_after: Once, after this time.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            on_boot: Whether to patch a node when it first boots.
+            reboot_if_required: Whether to reboot a node if a patch requires it.
+            schedule: The schedule, as a cron expression.
+            once_after: The time after which to run a one-time patch.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1134,20 +1160,20 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether virtual clusters may run on it, and how they are reached.
+        """Sets whether the cluster hosts virtual clusters and how they are exposed.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
 
         Args:
-            enabled: Whether they may.
-            endpoint_type: How they are reached.
-            ingress_host: The ingress's host.
-            ingress_port: The ingress's port.
-            external_ips: The load balancer's external addresses.
-            external_traffic_policy: The load balancer's traffic policy.
-            source_ranges: The networks (CIDR) that may reach the load balancer.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enabled: Whether the cluster can host virtual clusters.
+            endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
+            ingress_host: The ingress hostname.
+            ingress_port: The ingress port.
+            external_ips: The external IP addresses of the load balancer.
+            external_traffic_policy: The external traffic policy of the load balancer.
+            source_ranges: The source CIDRs that are allowed to reach the load balancer.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1166,12 +1192,12 @@ class ClusterHandle(Handle):
 
     @checked
     def set_paused(self, paused: bool, *, timeout: float | timedelta | None = None) -> None:
-        """Has Palette leave the cluster alone, or take care of it again. For virtual clusters.
+        """Sets whether a virtual cluster is paused.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1185,12 +1211,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets how long a control-plane node may be unready before it is replaced, e.g. `10m`.
+        """Sets how long a control plane node can be `NotReady` before it is replaced, such as `10m`.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1207,12 +1233,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether Palette's own components on the cluster are updated by themselves.
+        """Sets whether Palette's components on the cluster are upgraded automatically.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/upgrade/settings`.
+        Calls `POST /v1/spectroclusters/{uid}/upgrade/settings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1229,17 +1255,18 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[palette.Event]:
-        """The cluster's events, page by page; the server keeps the last 1000.
+        """Lists the cluster's events, one page at a time. Palette keeps the most recent 1000 events. For a gateway's
+        events, use the cluster that the gateway runs on.
 
-        Mirrors `GET /v1/events/components/spectrocluster/{uid}`. A gateway's events are those of the cluster that it
-        runs on.
+        Calls `GET /v1/events/components/spectrocluster/{uid}`.
 
         Args:
-            filters: A condition like `severity=Error`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.creationTimestamp=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `severity=Error`. Join conditions with `AND` or `OR`, without
+                spaces.
+            order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such event.
@@ -1254,22 +1281,25 @@ class ClusterHandle(Handle):
 
     @checked
     def follow_events(self, *, timeout: float | timedelta | None = None) -> Pages[palette.Event]:
-        """The cluster's events, the oldest first, and then each as it happens, without end. Each comes once.
+        """Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
+        exactly once.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As any call, in place of an element; then the stream has ended.
+            If a request fails, the stream yields the error and ends.
         """
         return Pages(self._client, "ClusterHandle.follow_events", {"uid": self.uid}, timeout)
 
     @checked
     def admin_kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The administrator's kubeconfig. Mirrors `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
+        """Downloads the cluster's admin kubeconfig.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config` is true.
@@ -1278,11 +1308,12 @@ class ClusterHandle(Handle):
 
     @checked
     def client_kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The users' kubeconfig, which may ask them to log in. Mirrors `GET
-        /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
+        """Downloads the cluster's client kubeconfig, which may require users to log in.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config_client` is true.
@@ -1291,11 +1322,12 @@ class ClusterHandle(Handle):
 
     @checked
     def kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The kubeconfig that the packs of the cluster ask for: with a log-in if they set one up. Mirrors `GET
-        /v1/spectroclusters/{uid}/assets/kubeconfig`.
+        """Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config` is true.
@@ -1304,11 +1336,12 @@ class ClusterHandle(Handle):
 
     @checked
     def token_kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The administrator's kubeconfig with a token in place of a certificate. Mirrors `GET
-        /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
+        """Downloads an admin kubeconfig that uses a token instead of a client certificate.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config` is true.
@@ -1331,23 +1364,25 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> bytes:
-        """Collects logs, waits for them and returns them as an archive.
+        """Collects the cluster's logs and returns them as an archive. Waits until the collection has finished.
 
         Args:
-            duration: How far back, in minutes.
-            labels: The labels of the pods; all if there are none.
-            namespaces: The namespaces; all if there are none.
-            mode: Whose logs. By default the cluster's.
-            lines: The most lines of each log.
-            node_logs: The nodes' own logs, by their paths.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            duration: How far back to collect logs, in minutes.
+            labels: Label selectors for the pods to collect logs from. Empty means all pods.
+            namespaces: The namespaces to collect logs from. Empty means all namespaces.
+            mode: Whether to collect cluster or application logs. Default: cluster logs.
+            lines: Maximum number of lines to collect from each log.
+            node_logs: The paths of log files to collect from the nodes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError`, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError` if the collection fails. `TimeoutError` if the wait times out. `CancelledError` if it is
+                cancelled.
         """
         return self._client.invoke("ClusterHandle.logs", {
             "uid": self.uid,
@@ -1376,19 +1411,19 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Has logs collected and returns the request's uid.
+        """Starts collecting logs and returns the request UID.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/logFetcher`.
+        Calls `POST /v1/spectroclusters/{uid}/features/logFetcher`.
 
         Args:
-            duration: How far back, in minutes.
-            labels: The labels of the pods; all if there are none.
-            namespaces: The namespaces; all if there are none.
-            mode: Whose logs. By default the cluster's.
-            lines: The most lines of each log.
-            node_logs: The nodes' own logs, by their paths.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            duration: How far back to collect logs, in minutes.
+            labels: Label selectors for the pods to collect logs from. Empty means all pods.
+            namespaces: The namespaces to collect logs from. Empty means all namespaces.
+            mode: Whether to collect cluster or application logs. Default: cluster logs.
+            lines: Maximum number of lines to collect from each log.
+            node_logs: The paths of log files to collect from the nodes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such log.
@@ -1406,12 +1441,12 @@ class ClusterHandle(Handle):
 
     @checked
     def log_request(self, request_uid: str, *, timeout: float | timedelta | None = None) -> palette.LogRequest:
-        """Logs that were asked for: where their collection is.
+        """Gets the status of a log collection request.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/logFetcher`.
+        Calls `GET /v1/spectroclusters/{uid}/features/logFetcher`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such log.
@@ -1420,12 +1455,12 @@ class ClusterHandle(Handle):
 
     @checked
     def namespaces(self, *, timeout: float | timedelta | None = None) -> list[palette.Namespace]:
-        """The namespaces that are there.
+        """Lists the namespaces on the cluster.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/namespaces`.
+        Calls `GET /v1/spectroclusters/{uid}/namespaces`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -1434,12 +1469,12 @@ class ClusterHandle(Handle):
 
     @checked
     def namespace_limits(self, *, timeout: float | timedelta | None = None) -> List[palette.NamespaceLimits]:
-        """What the namespaces may use.
+        """Lists the resource quotas of the cluster's namespaces.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/config/namespaces`.
+        Calls `GET /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -1454,14 +1489,14 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only limits of namespaces. Those that are not there are created.
+        """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
-            namespaces: The limits; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            namespaces: The complete list of namespace quotas. An empty list removes all quotas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -1485,18 +1520,18 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes what one namespace may use.
+        """Updates the resource quota of one namespace.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 
         Args:
-            name: The name, or a pattern.
+            name: The namespace name, or a regular expression if `is_regex` is set.
             is_regex: Whether the name is a regular expression.
-            cpu_cores: The most CPU cores.
-            memory_mib: The most memory, in MiB.
-            gpu_limit: The most GPUs; -1 means no limit.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cpu_cores: Maximum number of CPU cores.
+            memory_mib: Maximum memory, in MiB.
+            gpu_limit: Maximum number of GPUs. -1 means no limit.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -1514,25 +1549,27 @@ class ClusterHandle(Handle):
 
     @checked
     def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
-        """Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+        """Lists the cluster's node pools, including the control plane pool. The list is empty while Palette is still
+        preparing the cluster.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `ClusterHandle.get`.
+            The same errors as `ClusterHandle.get`.
         """
         return self._client.invoke("ClusterHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
     def nodes(self, *, timeout: float | timedelta | None = None) -> List[palette.Machine]:
-        """The machines of all its node pools. Nothing while the cluster is being prepared.
+        """Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
+        cluster.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `ClusterHandle.get`.
+            The same errors as `ClusterHandle.get`.
         """
         return self._client.invoke("ClusterHandle.nodes", {"uid": self.uid}, timeout)
 
@@ -1546,18 +1583,18 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes what people read of the cluster, and leaves the rest as it is. What it consists of is changed by the
-        driver's `apply`.
+        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
+        `apply`.
 
         Args:
-            description: Free text.
-            tags: All tags: `key:value`, or `key` alone.
-            labels: The same as labels.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the cluster.
+            tags: The complete list of tags, each written as `key:value` or `key`.
+            labels: The complete set of labels. An alternative to `tags`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` for labels beside tags, which are the same, and as any call.
+            `InvalidInputError` if both `labels` and `tags` are set.
         """
         self._client.invoke("ClusterHandle.update", {
             "uid": self.uid,
@@ -1576,17 +1613,17 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster can be used: `ClusterHandle.wait_running_and_healthy` under the name that machines
-        have for it.
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            As `ClusterHandle.wait_running_and_healthy`.
+            The same errors as `ClusterHandle.wait_running_and_healthy`.
         """
         return self._client.invoke("ClusterHandle.wait_ready", {
             "uid": self.uid,
@@ -1597,15 +1634,15 @@ class ClusterHandle(Handle):
 
     @checked
     def profiles(self, *, timeout: float | timedelta | None = None) -> list[palette.AttachedProfile]:
-        """The attached profiles with the packs' values.
+        """Lists the profiles attached to the cluster, with their pack values.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/profiles`.
+        Calls `GET /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return self._client.invoke("ClusterHandle.profiles", {"uid": self.uid}, timeout)
 
@@ -1619,16 +1656,17 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds these profiles, or changes their values or versions; other profiles stay.
+        """Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
+        versions. Profiles that you omit are kept.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/profiles`.
+        Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            profiles: The profiles. Required.
-            apply: When the change is carried out. By default at once.
-            resolve_notification: Whether the notification of this update is closed. By default not.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The profiles to attach or update. Required.
+            apply: When to apply the change. Default: immediately.
+            resolve_notification: Whether to mark the notification for this update as resolved. Default: false.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `StateConflictError` while the cluster is being provisioned.
@@ -1651,16 +1689,16 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the cluster's only profiles: those that are not listed are detached.
+        """Replaces all profiles on the cluster. Profiles that are not listed are detached.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/profiles`.
+        Calls `PUT /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            profiles: The profiles. Required.
-            apply: When the change is carried out. By default at once.
-            resolve_notification: Whether the notification of this update is closed. By default not.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The profiles to attach or update. Required.
+            apply: When to apply the change. Default: immediately.
+            resolve_notification: Whether to mark the notification for this update as resolved. Default: false.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `StateConflictError` while the cluster is being provisioned.
@@ -1680,12 +1718,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Detaches these profiles. One that makes the infrastructure stays.
+        """Detaches profiles from the cluster. The infrastructure profile cannot be detached.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/profiles`.
+        Calls `DELETE /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1694,12 +1732,13 @@ class ClusterHandle(Handle):
 
     @checked
     def profile_updates(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterProfileTemplate]:
-        """The attached profiles as an update would leave them; nothing if there is no update.
+        """Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
+        list is empty if there are no updates.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/profileUpdates`.
+        Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1716,16 +1755,16 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Approves an update of packs, which `ClusterHandle.profile_updates` shows.
+        """Approves pack updates that `ClusterHandle.profile_updates` lists.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/packRefs`.
+        Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
 
         Args:
-            profiles: The profiles.
-            apply: When it is carried out. By default at once.
-            notification_uid: The notification about it; it is then settled.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The attached profiles to update.
+            apply: When to apply the update. Default: immediately.
+            notification_uid: The UID of the update notification to mark as resolved.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1740,21 +1779,22 @@ class ClusterHandle(Handle):
 
     @checked
     def apply_profile_updates(self, *, timeout: float | timedelta | None = None) -> int:
-        """Approves all that `ClusterHandle.profile_updates` shows, and returns the number of profiles that change.
+        """Approves all pending profile updates. Returns the number of profiles that change. See
+        `ClusterHandle.profile_updates`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterHandle.apply_profile_updates", {"uid": self.uid}, timeout)
 
     @checked
     def apply_status(self, *, timeout: float | timedelta | None = None) -> ApplyStatus:
-        """Whether a change of profiles waits to be carried out.
+        """Checks whether a profile change is waiting to be applied.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/status/spcApply`.
+        Calls `GET /v1/spectroclusters/{uid}/status/spcApply`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1763,12 +1803,12 @@ class ClusterHandle(Handle):
 
     @checked
     def apply_changes(self, *, timeout: float | timedelta | None = None) -> None:
-        """Carries out the changes of profiles that were made to be carried out later.
+        """Applies the profile changes that were deferred.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/status/spcApply`.
+        Calls `POST /v1/spectroclusters/{uid}/status/spcApply`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -1777,12 +1817,12 @@ class ClusterHandle(Handle):
 
     @checked
     def rbacs(self, *, timeout: float | timedelta | None = None) -> List[palette.Rbac]:
-        """The cluster's role bindings.
+        """Lists the cluster's role bindings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs`.
+        Calls `GET /v1/spectroclusters/{uid}/config/rbacs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -1797,14 +1837,14 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the cluster's only role bindings.
+        """Replaces all role bindings that Palette manages on the cluster.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
 
         Args:
-            rbacs: The role bindings; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            rbacs: The complete list of role bindings. An empty list removes all role bindings.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -1813,12 +1853,12 @@ class ClusterHandle(Handle):
 
     @checked
     def rbac(self, rbac: str | palette.Rbac, *, timeout: float | timedelta | None = None) -> palette.Rbac:
-        """One of the cluster's role bindings.
+        """Gets one set of role bindings on the cluster.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+        Calls `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -1835,15 +1875,15 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes one of the cluster's role bindings.
+        """Updates one set of role bindings on the cluster.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
         Args:
-            name: The name.
-            bindings: The bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the set of role bindings.
+            bindings: The role bindings in the set.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -1858,25 +1898,29 @@ class ClusterHandle(Handle):
 
     @checked
     def repave(self, *, timeout: float | timedelta | None = None) -> palette.Repave:
-        """The repave that is under way or waits for approval. Mirrors `GET /v1/spectroclusters/{uid}/repave/status`.
+        """Gets the repave that is in progress or waiting for approval.
+
+        Calls `GET /v1/spectroclusters/{uid}/repave/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster or the repave does not exist.
         """
         return self._client.invoke("ClusterHandle.repave", {"uid": self.uid}, timeout)
 
     @checked
     def approve_repave(self, *, timeout: float | timedelta | None = None) -> None:
-        """Approves the repave that waits. Mirrors `PATCH /v1/spectroclusters/{uid}/repave/approve`.
+        """Approves the pending repave.
+
+        Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` or `BadRequestError` if none waits, and as any call.
+            `StateConflictError` or `BadRequestError` if no repave is waiting for approval.
         """
         self._client.invoke("ClusterHandle.approve_repave", {"uid": self.uid}, timeout)
 
@@ -1888,12 +1932,17 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> palette.RepaveValidation:
-        """Whether these profiles would replace nodes. Mirrors `POST /v1/spectroclusters/{uid}/validate/repave`.
+        """Checks whether applying these profiles would repave the cluster's nodes.
+
+        Calls `POST /v1/spectroclusters/{uid}/validate/repave`.
 
         Args:
-            profiles: The profiles with the cluster's own values.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The proposed profiles, with their cluster-specific values.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such repave.
         """
         return self._client.invoke("ClusterHandle.validate_repave", {
             "uid": self.uid,
@@ -1903,10 +1952,10 @@ class ClusterHandle(Handle):
 
     @checked
     def scan_schedule(self, *, timeout: float | timedelta | None = None) -> palette.ScanSchedule | None:
-        """Which scans run by themselves; nothing if none does.
+        """Gets the cluster's scheduled compliance scans. Returns `None` if no scan is scheduled.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterHandle.scan_schedule", {"uid": self.uid}, timeout)
 
@@ -1920,14 +1969,14 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says which scans run by themselves, and when.
+        """Sets the schedules of the cluster's compliance scans.
 
         Args:
-            kube_bench: Configuration security (CIS).
-            kube_hunter: Penetration tests.
-            sonobuoy: Conformance; takes up to two hours.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kube_bench: The cron schedule for kube-bench, the CIS configuration security scan.
+            kube_hunter: The cron schedule for kube-hunter, the penetration test.
+            sonobuoy: The cron schedule for the Sonobuoy conformance test, which takes up to two hours.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("ClusterHandle.set_scan_policy", {
             "uid": self.uid,
@@ -1955,24 +2004,24 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Runs scans now and returns the request's uid for `ClusterHandle.wait_scan`.
+        """Starts on-demand compliance scans. Returns the request UID to pass to `ClusterHandle.wait_scan`.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
+        Calls `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
 
         Args:
-            kube_bench: Configuration security (CIS).
-            kube_hunter: Penetration tests.
-            sonobuoy: Conformance; takes up to two hours.
-            format: The format of the bill.
-            label_selector: The labels of the pods that the bill is made of, for the scope `label-selector`.
-            location_name: The name of the store that keeps the bill.
-            location_uid: The uid of the store that keeps the bill.
-            namespace: The namespace that the bill is made of.
-            pod: The pod that the bill is made of, for the scope `pod`.
-            scope: What the bill is made of. By default the whole cluster.
-            syft: Software bill of materials.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kube_bench: Whether to run kube-bench, the CIS configuration security scan.
+            kube_hunter: Whether to run kube-hunter, the penetration test.
+            sonobuoy: Whether to run the Sonobuoy conformance test, which takes up to two hours.
+            format: The format of the software bill of materials (SBOM).
+            label_selector: The label selector for the pods in the SBOM scan. Used with the `label-selector` scope.
+            location_name: The name of the backup location that stores the SBOM.
+            location_uid: The UID of the backup location that stores the SBOM.
+            namespace: The namespace that the SBOM scan covers.
+            pod: The pod that the SBOM scan covers. Used with the `pod` scope.
+            scope: The part of the cluster that the SBOM scan covers. Default: the whole cluster.
+            syft: Whether to run Syft to generate a software bill of materials (SBOM).
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -1995,12 +2044,12 @@ class ClusterHandle(Handle):
 
     @checked
     def scan_reports(self, *, timeout: float | timedelta | None = None) -> palette.ScanReports:
-        """The reports of all scans, without their findings.
+        """Lists the cluster's scan reports, without their findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -2017,16 +2066,18 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ScanReports:
-        """Waits until the scans of a request are done, and returns their reports.
+        """Waits until the requested scans have finished and returns their reports.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("ClusterHandle.wait_scan", {
             "uid": self.uid,
@@ -2043,12 +2094,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.KubeBenchReport:
-        """A report on configuration security with its findings.
+        """Gets a kube-bench (CIS configuration security) report, including its findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -2062,12 +2113,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.KubeHunterReport:
-        """A report on penetration tests with its findings.
+        """Gets a kube-hunter (penetration test) report, including its findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -2081,12 +2132,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.SonobuoyReport:
-        """A report on conformance with its findings.
+        """Gets a Sonobuoy (conformance) report, including its findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -2100,12 +2151,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.SyftReport:
-        """A report on software with its vulnerabilities.
+        """Gets a Syft (SBOM) report, including its vulnerabilities.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -2120,12 +2171,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """The software bill of materials of one image.
+        """Downloads the software bill of materials (SBOM) of one container image.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -2138,12 +2189,12 @@ class ClusterHandle(Handle):
 
     @checked
     def delete_scan_report(self, report: str, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a report.
+        """Deletes a scan report.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -2152,12 +2203,12 @@ class ClusterHandle(Handle):
 
     @checked
     def variables(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterVariables]:
-        """The variables of the cluster's profiles with their values.
+        """Lists the variables of the cluster's profiles and their values.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/variables`.
+        Calls `GET /v1/spectroclusters/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such variable.
@@ -2171,12 +2222,12 @@ class ClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes values; variables that are not named keep theirs. It may replace nodes.
+        """Updates variable values on the cluster. Variables that you omit keep their values. This may repave nodes.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/variables`.
+        Calls `PATCH /v1/spectroclusters/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such variable.
@@ -2185,7 +2236,11 @@ class ClusterHandle(Handle):
 
 
 class AsyncClusterHandle(Handle):
-    """One cluster, by its uid."""
+    """Operates on one cluster, identified by UID or name.
+
+    Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete it.
+    Creating the handle does not send a request.
+    """
 
     __slots__ = ()
 
@@ -2193,15 +2248,15 @@ class AsyncClusterHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `Cluster`."""
+        """The identifier of the `Cluster`."""
         return self._keys["uid"]
 
     @checked
     async def backups(self, *, timeout: float | timedelta | None = None) -> palette.Backups | None:
-        """The cluster's backups, and when they are made by themselves; nothing if there never was one.
+        """Gets the cluster's backup schedule and backups. Returns `None` if the cluster has never had a backup.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterHandle.backups", {"uid": self.uid}, timeout)
 
@@ -2222,21 +2277,21 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says when backups are made by themselves, and what they hold.
+        """Sets the schedule and content of the cluster's backups.
 
         Args:
-            location_uid: Where they are stored.
-            prefix: The prefix of the backups' names.
+            location_uid: The UID of the backup location.
+            prefix: The prefix for backup names.
             name: The backup's name.
-            location_name: The location's name.
-            location_kind: The location's kind, e.g. `s3` or `minio`.
-            schedule: When, in cron's syntax.
-            keep_hours: How long they are kept, in hours.
-            include_all_disks: Whether disks are included.
-            cluster_resources: Which cluster-wide resources are included.
-            namespaces: The namespaces; all if there are none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            location_name: The name of the backup location.
+            location_kind: The type of the backup location, such as `s3` or `minio`.
+            schedule: The schedule, as a cron expression.
+            keep_hours: The retention period of the backups, in hours.
+            include_all_disks: Whether the backup includes persistent volumes.
+            cluster_resources: Which cluster-scoped resources the backup includes.
+            namespaces: The namespaces to back up. Empty means all namespaces.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("ClusterHandle.set_backup_policy", {
             "uid": self.uid,
@@ -2255,12 +2310,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def remove_backup_policy(self, *, timeout: float | timedelta | None = None) -> None:
-        """Makes no more backups by itself. Those that there are stay.
+        """Removes the cluster's backup schedule. Existing backups are kept.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup`.
+        Calls `DELETE /v1/spectroclusters/{uid}/features/backup`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -2284,23 +2339,23 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Makes a backup now and returns the request's uid for `ClusterHandle.wait_backup`.
+        """Starts an on-demand backup. Returns the request UID to pass to `ClusterHandle.wait_backup`.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
+        Calls `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
 
         Args:
-            location_uid: Where they are stored.
-            prefix: The prefix of the backups' names.
+            location_uid: The UID of the backup location.
+            prefix: The prefix for backup names.
             name: The backup's name.
-            location_name: The location's name.
-            location_kind: The location's kind, e.g. `s3` or `minio`.
-            schedule: When, in cron's syntax.
-            keep_hours: How long they are kept, in hours.
-            include_all_disks: Whether disks are included.
-            cluster_resources: Which cluster-wide resources are included.
-            namespaces: The namespaces; all if there are none.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            location_name: The name of the backup location.
+            location_kind: The type of the backup location, such as `s3` or `minio`.
+            schedule: The schedule, as a cron expression.
+            keep_hours: The retention period of the backups, in hours.
+            include_all_disks: Whether the backup includes persistent volumes.
+            cluster_resources: Which cluster-scoped resources the backup includes.
+            namespaces: The namespaces to back up. Empty means all namespaces.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -2330,17 +2385,19 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.BackupRequest:
-        """Waits until a backup that was asked for is made.
+        """Waits until a requested backup has finished.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("ClusterHandle.wait_backup", {
             "uid": self.uid,
@@ -2358,12 +2415,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a backup.
+        """Deletes a backup of the cluster.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -2376,10 +2433,10 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def restores(self, *, timeout: float | timedelta | None = None) -> palette.Restores | None:
-        """What was restored to this cluster; nothing if nothing ever was.
+        """Gets the restore history of the cluster. Returns `None` if nothing has been restored to it.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterHandle.restores", {"uid": self.uid}, timeout)
 
@@ -2397,21 +2454,21 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Restores a backup of this cluster, here or elsewhere, and returns the request's uid for
-        `ClusterHandle.wait_restore` of the cluster that it is restored to.
+        """Restores a backup of this cluster to the same or another cluster. Returns the request UID to pass to
+        `ClusterHandle.wait_restore` on the destination cluster.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
+        Calls `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
 
         Args:
             backup_name: The backup's name.
-            backup_request_uid: The uid of the request that made the backup.
-            cluster_uid: The cluster to restore to.
-            cluster_resources: Which cluster-wide resources are restored.
-            namespaces: The namespaces to restore; all if there are none.
-            preserve_node_ports: Whether services keep their node ports.
-            restore_pvs: Whether disks are restored.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            backup_request_uid: The UID of the request that created the backup.
+            cluster_uid: The UID of the cluster to restore to.
+            cluster_resources: Which cluster-scoped resources to restore.
+            namespaces: The namespaces to restore. Empty means all namespaces.
+            preserve_node_ports: Whether restored services keep their original node ports.
+            restore_pvs: Whether to restore persistent volumes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such backup.
@@ -2438,17 +2495,19 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Restore:
-        """Waits until a backup is restored to this cluster.
+        """Waits until a restore to this cluster has finished.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("ClusterHandle.wait_restore", {
             "uid": self.uid,
@@ -2460,40 +2519,41 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> Cluster:
-        """The cluster.
+        """Gets the cluster.
 
-        Mirrors `GET /v1/spectroclusters/{uid}`.
+        Calls `GET /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return await self._client.invoke("ClusterHandle.get", {"uid": self.uid}, timeout)
 
     @checked
     async def state(self, *, timeout: float | timedelta | None = None) -> ClusterState | None:
-        """Where the cluster is, alone: the cheapest request. Nothing for a moment after the creation.
+        """Gets only the lifecycle state of the cluster. This is the cheapest status request. Briefly returns `None`
+        right after creation.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/status`.
+        Calls `GET /v1/spectroclusters/{uid}/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return await self._client.invoke("ClusterHandle.state", {"uid": self.uid}, timeout)
 
     @checked
     async def summary(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """The cluster at a glance, without its health.
+        """Gets a summary of the cluster, without its health.
 
-        Mirrors `GET /v1/dashboard/spectroclusters/{uid}`.
+        Calls `GET /v1/dashboard/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2502,58 +2562,60 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def overview(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """The cluster at a glance, with its health.
+        """Gets a summary of the cluster, including its health.
 
-        Mirrors `GET /v1/dashboard/spectroclusters/{uid}/overview`.
+        Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return await self._client.invoke("ClusterHandle.overview", {"uid": self.uid}, timeout)
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the cluster and releases its machines; see `ClusterHandle.wait_deleted`. Its gateway must run.
+        """Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
+        `ClusterHandle.wait_deleted` to wait for the result.
 
-        The same call aborts a cluster that is still being provisioned.
+        If the cluster is still being provisioned, this aborts provisioning.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         await self._client.invoke("ClusterHandle.delete", {"uid": self.uid}, timeout)
 
     @checked
     async def force_delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Forgets a cluster whose deletion is stuck. Machines and addresses stay behind and have to be cleaned by hand.
+        """Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
+        clean them up manually.
 
-        The server allows it after 15 minutes in `Deleting`.
+        Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` or `BadRequestError` if it is too early.
+            `StateConflictError` or `BadRequestError` if the cluster has not been deleting for long enough.
         """
         await self._client.invoke("ClusterHandle.force_delete", {"uid": self.uid}, timeout)
 
     @checked
     async def certificates(self, *, timeout: float | timedelta | None = None) -> list[palette.NodeCertificates]:
-        """The certificates of the control plane, by node.
+        """Lists the control plane certificates of each node.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/k8certificates`.
+        Calls `GET /v1/spectroclusters/{uid}/k8certificates`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such certificate.
@@ -2562,12 +2624,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def renew_certificates(self, *, timeout: float | timedelta | None = None) -> None:
-        """Renews the certificates of the control plane, node after node.
+        """Renews the control plane certificates, one node at a time.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
+        Calls `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such certificate.
@@ -2583,22 +2645,23 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy, which is not the same moment.
+        """Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
 
-        Conditions that are not yet true are reported as progress: Palette tries for ever, and a failed step may
-        heal. A repave that waits for approval ends the wait, since nothing happens until
+        Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
+        The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
         `ClusterHandle.approve_repave`.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason (an error, a deletion, a repave that waits for approval),
-                `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the cluster fails, is deleted or has a repave waiting
+                for approval. `TimeoutError` if the wait times out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("ClusterHandle.wait_running_and_healthy", {
             "uid": self.uid,
@@ -2616,17 +2679,19 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the cluster is gone: its state is `Deleted`, or the server no longer knows it.
+        """Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         await self._client.invoke("ClusterHandle.wait_deleted", {
             "uid": self.uid,
@@ -2637,12 +2702,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def import_manifest(self, *, timeout: float | timedelta | None = None) -> bytes:
-        """What to apply to a cluster (`kubectl apply -f`) that is to be imported: YAML with secrets in it.
+        """Gets the manifest that imports the cluster. Apply it with `kubectl apply -f`. The YAML contains secrets.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/import/manifest`.
+        Calls `GET /v1/spectroclusters/{uid}/import/manifest`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2651,12 +2716,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def manage_imported(self, *, timeout: float | timedelta | None = None) -> None:
-        """Has Palette manage an imported cluster that it only watched.
+        """Upgrades a read-only imported cluster to full management by Palette.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
+        Calls `PATCH /v1/spectroclusters/{uid}/import/upgrade`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2674,18 +2739,19 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[palette.Notification]:
-        """What waits for a decision on this cluster, page by page. A gateway's notifications are those of the cluster
-        that it runs on.
+        """Lists the cluster's notifications, one page at a time. For a gateway's notifications, use the cluster that
+        the gateway runs on.
 
-        Mirrors `GET /v1/notifications/{objectKind}/{objectUid}`.
+        Calls `GET /v1/notifications/{objectKind}/{objectUid}`.
 
         Args:
-            is_done: Settled ones, or those that wait. By default both.
-            filters: A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.creationTimestamp=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_done: Whether to list only resolved (true) or only open (false) notifications. Default: both.
+            filters: A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or
+                `OR`, without spaces.
+            order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -2709,17 +2775,18 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes name, labels and annotations. To change one of them see `ClusterHandle.set_tags` and
-        `ClusterHandle.set_description`.
+        """Updates the cluster's name, labels and annotations. To change only tags or the description, use
+        `ClusterHandle.set_tags` or `ClusterHandle.set_description`.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/metadata`.
+        Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
 
         Args:
-            name: The name.
-            annotations: All annotations, among them `description`. An empty map takes them away.
-            labels: All labels; the console shows them as tags. An empty map takes them away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster.
+            annotations: The complete set of annotations, including `description`. An empty map removes all annotations.
+            labels: The complete set of labels, which the Palette console shows as tags. An empty map removes all
+                labels.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2734,10 +2801,10 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def set_tags(self, tags: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Makes these the cluster's tags: `key:value`, or `key` alone.
+        """Replaces the cluster's tags. Write each tag as `key:value` or `key`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("ClusterHandle.set_tags", {"uid": self.uid, "tags": tags}, timeout)
 
@@ -2746,18 +2813,18 @@ class AsyncClusterHandle(Handle):
         """Sets the cluster's description.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("ClusterHandle.set_description", {"uid": self.uid, "text": text}, timeout)
 
     @checked
     async def set_meta_attribute(self, text: str, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the free text about the cluster.
+        """Sets the free-form text (meta attribute) that is stored with the cluster.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/clusterMetaAttribute`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2777,19 +2844,19 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says where the cluster stands.
+        """Sets the geographic location of the cluster.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/location`.
+        Calls `PUT /v1/spectroclusters/{uid}/location`.
 
         Args:
-            country_code: The country's code.
-            country_name: The country's name.
-            region_code: The region's code.
-            region_name: The region's name.
+            country_code: The country code.
+            country_name: The country name.
+            region_code: The region code.
+            region_name: The region name.
             latitude: The latitude, in degrees.
             longitude: The longitude, in degrees.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2807,12 +2874,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def set_timezone(self, timezone: str, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the time zone of all schedules, e.g. `Europe/Berlin`.
+        """Sets the time zone for all of the cluster's schedules, such as `Europe/Berlin`.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/timezone`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2830,17 +2897,17 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says when the nodes' operating system is patched: by a schedule, at the first boot, or once.
+        """Sets when the nodes get OS patches: on a schedule, at first boot, or once.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
 
         Args:
-            on_boot: When a node first boots.
-            reboot_if_required: Whether to boot again if a patch asks for it.
-            schedule: When, in cron's syntax.
-            once_after: Once, after this time.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            on_boot: Whether to patch a node when it first boots.
+            reboot_if_required: Whether to reboot a node if a patch requires it.
+            schedule: The schedule, as a cron expression.
+            once_after: The time after which to run a one-time patch.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2868,20 +2935,20 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether virtual clusters may run on it, and how they are reached.
+        """Sets whether the cluster hosts virtual clusters and how they are exposed.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
 
         Args:
-            enabled: Whether they may.
-            endpoint_type: How they are reached.
-            ingress_host: The ingress's host.
-            ingress_port: The ingress's port.
-            external_ips: The load balancer's external addresses.
-            external_traffic_policy: The load balancer's traffic policy.
-            source_ranges: The networks (CIDR) that may reach the load balancer.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            enabled: Whether the cluster can host virtual clusters.
+            endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
+            ingress_host: The ingress hostname.
+            ingress_port: The ingress port.
+            external_ips: The external IP addresses of the load balancer.
+            external_traffic_policy: The external traffic policy of the load balancer.
+            source_ranges: The source CIDRs that are allowed to reach the load balancer.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2900,12 +2967,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def set_paused(self, paused: bool, *, timeout: float | timedelta | None = None) -> None:
-        """Has Palette leave the cluster alone, or take care of it again. For virtual clusters.
+        """Sets whether a virtual cluster is paused.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/lifecycleConfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2919,12 +2986,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets how long a control-plane node may be unready before it is replaced, e.g. `10m`.
+        """Sets how long a control plane node can be `NotReady` before it is replaced, such as `10m`.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
+        Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/controlPlaneHealthCheckTimeout`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2941,12 +3008,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether Palette's own components on the cluster are updated by themselves.
+        """Sets whether Palette's components on the cluster are upgraded automatically.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/upgrade/settings`.
+        Calls `POST /v1/spectroclusters/{uid}/upgrade/settings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -2966,17 +3033,18 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[palette.Event]:
-        """The cluster's events, page by page; the server keeps the last 1000.
+        """Lists the cluster's events, one page at a time. Palette keeps the most recent 1000 events. For a gateway's
+        events, use the cluster that the gateway runs on.
 
-        Mirrors `GET /v1/events/components/spectrocluster/{uid}`. A gateway's events are those of the cluster that it
-        runs on.
+        Calls `GET /v1/events/components/spectrocluster/{uid}`.
 
         Args:
-            filters: A condition like `severity=Error`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.creationTimestamp=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `severity=Error`. Join conditions with `AND` or `OR`, without
+                spaces.
+            order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such event.
@@ -2991,22 +3059,25 @@ class AsyncClusterHandle(Handle):
 
     @checked
     def follow_events(self, *, timeout: float | timedelta | None = None) -> AsyncPages[palette.Event]:
-        """The cluster's events, the oldest first, and then each as it happens, without end. Each comes once.
+        """Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
+        exactly once.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As any call, in place of an element; then the stream has ended.
+            If a request fails, the stream yields the error and ends.
         """
         return AsyncPages(self._client, "ClusterHandle.follow_events", {"uid": self.uid}, timeout)
 
     @checked
     async def admin_kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The administrator's kubeconfig. Mirrors `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
+        """Downloads the cluster's admin kubeconfig.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config` is true.
@@ -3015,11 +3086,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def client_kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The users' kubeconfig, which may ask them to log in. Mirrors `GET
-        /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
+        """Downloads the cluster's client kubeconfig, which may require users to log in.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfigclient`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config_client` is true.
@@ -3028,11 +3100,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The kubeconfig that the packs of the cluster ask for: with a log-in if they set one up. Mirrors `GET
-        /v1/spectroclusters/{uid}/assets/kubeconfig`.
+        """Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config` is true.
@@ -3041,11 +3114,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def token_kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """The administrator's kubeconfig with a token in place of a certificate. Mirrors `GET
-        /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
+        """Downloads an admin kubeconfig that uses a token instead of a client certificate.
+
+        Calls `GET /v1/spectroclusters/{uid}/assets/adminTokenKubeconfig`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` until the overview's `has_kube_config` is true.
@@ -3068,24 +3142,26 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> bytes:
-        """Collects logs, waits for them and returns them as an archive.
+        """Collects the cluster's logs and returns them as an archive. Waits until the collection has finished.
 
         Args:
-            duration: How far back, in minutes.
-            labels: The labels of the pods; all if there are none.
-            namespaces: The namespaces; all if there are none.
-            mode: Whose logs. By default the cluster's.
-            lines: The most lines of each log.
-            node_logs: The nodes' own logs, by their paths.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            duration: How far back to collect logs, in minutes.
+            labels: Label selectors for the pods to collect logs from. Empty means all pods.
+            namespaces: The namespaces to collect logs from. Empty means all namespaces.
+            mode: Whether to collect cluster or application logs. Default: cluster logs.
+            lines: Maximum number of lines to collect from each log.
+            node_logs: The paths of log files to collect from the nodes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError`, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError` if the collection fails. `TimeoutError` if the wait times out. `CancelledError` if it is
+                cancelled.
         """
         return await self._client.invoke("ClusterHandle.logs", {
             "uid": self.uid,
@@ -3114,19 +3190,19 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Has logs collected and returns the request's uid.
+        """Starts collecting logs and returns the request UID.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/logFetcher`.
+        Calls `POST /v1/spectroclusters/{uid}/features/logFetcher`.
 
         Args:
-            duration: How far back, in minutes.
-            labels: The labels of the pods; all if there are none.
-            namespaces: The namespaces; all if there are none.
-            mode: Whose logs. By default the cluster's.
-            lines: The most lines of each log.
-            node_logs: The nodes' own logs, by their paths.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            duration: How far back to collect logs, in minutes.
+            labels: Label selectors for the pods to collect logs from. Empty means all pods.
+            namespaces: The namespaces to collect logs from. Empty means all namespaces.
+            mode: Whether to collect cluster or application logs. Default: cluster logs.
+            lines: Maximum number of lines to collect from each log.
+            node_logs: The paths of log files to collect from the nodes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such log.
@@ -3144,12 +3220,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def log_request(self, request_uid: str, *, timeout: float | timedelta | None = None) -> palette.LogRequest:
-        """Logs that were asked for: where their collection is.
+        """Gets the status of a log collection request.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/logFetcher`.
+        Calls `GET /v1/spectroclusters/{uid}/features/logFetcher`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such log.
@@ -3161,12 +3237,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def namespaces(self, *, timeout: float | timedelta | None = None) -> list[palette.Namespace]:
-        """The namespaces that are there.
+        """Lists the namespaces on the cluster.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/namespaces`.
+        Calls `GET /v1/spectroclusters/{uid}/namespaces`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -3175,12 +3251,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def namespace_limits(self, *, timeout: float | timedelta | None = None) -> List[palette.NamespaceLimits]:
-        """What the namespaces may use.
+        """Lists the resource quotas of the cluster's namespaces.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/config/namespaces`.
+        Calls `GET /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -3195,14 +3271,14 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only limits of namespaces. Those that are not there are created.
+        """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
-            namespaces: The limits; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            namespaces: The complete list of namespace quotas. An empty list removes all quotas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -3226,18 +3302,18 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes what one namespace may use.
+        """Updates the resource quota of one namespace.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 
         Args:
-            name: The name, or a pattern.
+            name: The namespace name, or a regular expression if `is_regex` is set.
             is_regex: Whether the name is a regular expression.
-            cpu_cores: The most CPU cores.
-            memory_mib: The most memory, in MiB.
-            gpu_limit: The most GPUs; -1 means no limit.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cpu_cores: Maximum number of CPU cores.
+            memory_mib: Maximum memory, in MiB.
+            gpu_limit: Maximum number of GPUs. -1 means no limit.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such namespace.
@@ -3255,25 +3331,27 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
-        """Its node pools, the control plane among them. Nothing while the cluster is being prepared.
+        """Lists the cluster's node pools, including the control plane pool. The list is empty while Palette is still
+        preparing the cluster.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `ClusterHandle.get`.
+            The same errors as `ClusterHandle.get`.
         """
         return await self._client.invoke("ClusterHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
     async def nodes(self, *, timeout: float | timedelta | None = None) -> List[palette.Machine]:
-        """The machines of all its node pools. Nothing while the cluster is being prepared.
+        """Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
+        cluster.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `ClusterHandle.get`.
+            The same errors as `ClusterHandle.get`.
         """
         return await self._client.invoke("ClusterHandle.nodes", {"uid": self.uid}, timeout)
 
@@ -3287,18 +3365,18 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes what people read of the cluster, and leaves the rest as it is. What it consists of is changed by the
-        driver's `apply`.
+        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
+        `apply`.
 
         Args:
-            description: Free text.
-            tags: All tags: `key:value`, or `key` alone.
-            labels: The same as labels.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            description: A description of the cluster.
+            tags: The complete list of tags, each written as `key:value` or `key`.
+            labels: The complete set of labels. An alternative to `tags`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` for labels beside tags, which are the same, and as any call.
+            `InvalidInputError` if both `labels` and `tags` are set.
         """
         await self._client.invoke("ClusterHandle.update", {
             "uid": self.uid,
@@ -3317,18 +3395,18 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster can be used: `ClusterHandle.wait_running_and_healthy` under the name that machines
-        have for it.
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            As `ClusterHandle.wait_running_and_healthy`.
+            The same errors as `ClusterHandle.wait_running_and_healthy`.
         """
         return await self._client.invoke("ClusterHandle.wait_ready", {
             "uid": self.uid,
@@ -3339,15 +3417,15 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def profiles(self, *, timeout: float | timedelta | None = None) -> list[palette.AttachedProfile]:
-        """The attached profiles with the packs' values.
+        """Lists the profiles attached to the cluster, with their pack values.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/profiles`.
+        Calls `GET /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster does not exist.
         """
         return await self._client.invoke("ClusterHandle.profiles", {"uid": self.uid}, timeout)
 
@@ -3361,16 +3439,17 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds these profiles, or changes their values or versions; other profiles stay.
+        """Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
+        versions. Profiles that you omit are kept.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/profiles`.
+        Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            profiles: The profiles. Required.
-            apply: When the change is carried out. By default at once.
-            resolve_notification: Whether the notification of this update is closed. By default not.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The profiles to attach or update. Required.
+            apply: When to apply the change. Default: immediately.
+            resolve_notification: Whether to mark the notification for this update as resolved. Default: false.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `StateConflictError` while the cluster is being provisioned.
@@ -3393,16 +3472,16 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the cluster's only profiles: those that are not listed are detached.
+        """Replaces all profiles on the cluster. Profiles that are not listed are detached.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/profiles`.
+        Calls `PUT /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            profiles: The profiles. Required.
-            apply: When the change is carried out. By default at once.
-            resolve_notification: Whether the notification of this update is closed. By default not.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The profiles to attach or update. Required.
+            apply: When to apply the change. Default: immediately.
+            resolve_notification: Whether to mark the notification for this update as resolved. Default: false.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `StateConflictError` while the cluster is being provisioned.
@@ -3422,12 +3501,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Detaches these profiles. One that makes the infrastructure stays.
+        """Detaches profiles from the cluster. The infrastructure profile cannot be detached.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/profiles`.
+        Calls `DELETE /v1/spectroclusters/{uid}/profiles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -3443,12 +3522,13 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> list[palette.ClusterProfileTemplate]:
-        """The attached profiles as an update would leave them; nothing if there is no update.
+        """Lists the pending profile updates. Each entry shows an attached profile as it would be after the update. The
+        list is empty if there are no updates.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/profileUpdates`.
+        Calls `GET /v1/spectroclusters/{uid}/profileUpdates`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -3465,16 +3545,16 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Approves an update of packs, which `ClusterHandle.profile_updates` shows.
+        """Approves pack updates that `ClusterHandle.profile_updates` lists.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/packRefs`.
+        Calls `PATCH /v1/spectroclusters/{uid}/packRefs`.
 
         Args:
-            profiles: The profiles.
-            apply: When it is carried out. By default at once.
-            notification_uid: The notification about it; it is then settled.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The attached profiles to update.
+            apply: When to apply the update. Default: immediately.
+            notification_uid: The UID of the update notification to mark as resolved.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -3489,21 +3569,22 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def apply_profile_updates(self, *, timeout: float | timedelta | None = None) -> int:
-        """Approves all that `ClusterHandle.profile_updates` shows, and returns the number of profiles that change.
+        """Approves all pending profile updates. Returns the number of profiles that change. See
+        `ClusterHandle.profile_updates`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterHandle.apply_profile_updates", {"uid": self.uid}, timeout)
 
     @checked
     async def apply_status(self, *, timeout: float | timedelta | None = None) -> ApplyStatus:
-        """Whether a change of profiles waits to be carried out.
+        """Checks whether a profile change is waiting to be applied.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/status/spcApply`.
+        Calls `GET /v1/spectroclusters/{uid}/status/spcApply`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -3512,12 +3593,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def apply_changes(self, *, timeout: float | timedelta | None = None) -> None:
-        """Carries out the changes of profiles that were made to be carried out later.
+        """Applies the profile changes that were deferred.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/status/spcApply`.
+        Calls `POST /v1/spectroclusters/{uid}/status/spcApply`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -3526,12 +3607,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def rbacs(self, *, timeout: float | timedelta | None = None) -> List[palette.Rbac]:
-        """The cluster's role bindings.
+        """Lists the cluster's role bindings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs`.
+        Calls `GET /v1/spectroclusters/{uid}/config/rbacs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -3546,14 +3627,14 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the cluster's only role bindings.
+        """Replaces all role bindings that Palette manages on the cluster.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
 
         Args:
-            rbacs: The role bindings; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            rbacs: The complete list of role bindings. An empty list removes all role bindings.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -3566,12 +3647,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def rbac(self, rbac: str | palette.Rbac, *, timeout: float | timedelta | None = None) -> palette.Rbac:
-        """One of the cluster's role bindings.
+        """Gets one set of role bindings on the cluster.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+        Calls `GET /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -3588,15 +3669,15 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes one of the cluster's role bindings.
+        """Updates one set of role bindings on the cluster.
 
-        Mirrors `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+        Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
         Args:
-            name: The name.
-            bindings: The bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the set of role bindings.
+            bindings: The role bindings in the set.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such rbac.
@@ -3611,25 +3692,29 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def repave(self, *, timeout: float | timedelta | None = None) -> palette.Repave:
-        """The repave that is under way or waits for approval. Mirrors `GET /v1/spectroclusters/{uid}/repave/status`.
+        """Gets the repave that is in progress or waiting for approval.
+
+        Calls `GET /v1/spectroclusters/{uid}/repave/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the cluster or the repave does not exist.
         """
         return await self._client.invoke("ClusterHandle.repave", {"uid": self.uid}, timeout)
 
     @checked
     async def approve_repave(self, *, timeout: float | timedelta | None = None) -> None:
-        """Approves the repave that waits. Mirrors `PATCH /v1/spectroclusters/{uid}/repave/approve`.
+        """Approves the pending repave.
+
+        Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` or `BadRequestError` if none waits, and as any call.
+            `StateConflictError` or `BadRequestError` if no repave is waiting for approval.
         """
         await self._client.invoke("ClusterHandle.approve_repave", {"uid": self.uid}, timeout)
 
@@ -3641,12 +3726,17 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> palette.RepaveValidation:
-        """Whether these profiles would replace nodes. Mirrors `POST /v1/spectroclusters/{uid}/validate/repave`.
+        """Checks whether applying these profiles would repave the cluster's nodes.
+
+        Calls `POST /v1/spectroclusters/{uid}/validate/repave`.
 
         Args:
-            profiles: The profiles with the cluster's own values.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The proposed profiles, with their cluster-specific values.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such repave.
         """
         return await self._client.invoke("ClusterHandle.validate_repave", {
             "uid": self.uid,
@@ -3656,10 +3746,10 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def scan_schedule(self, *, timeout: float | timedelta | None = None) -> palette.ScanSchedule | None:
-        """Which scans run by themselves; nothing if none does.
+        """Gets the cluster's scheduled compliance scans. Returns `None` if no scan is scheduled.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterHandle.scan_schedule", {"uid": self.uid}, timeout)
 
@@ -3673,14 +3763,14 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says which scans run by themselves, and when.
+        """Sets the schedules of the cluster's compliance scans.
 
         Args:
-            kube_bench: Configuration security (CIS).
-            kube_hunter: Penetration tests.
-            sonobuoy: Conformance; takes up to two hours.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kube_bench: The cron schedule for kube-bench, the CIS configuration security scan.
+            kube_hunter: The cron schedule for kube-hunter, the penetration test.
+            sonobuoy: The cron schedule for the Sonobuoy conformance test, which takes up to two hours.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("ClusterHandle.set_scan_policy", {
             "uid": self.uid,
@@ -3708,24 +3798,24 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Runs scans now and returns the request's uid for `ClusterHandle.wait_scan`.
+        """Starts on-demand compliance scans. Returns the request UID to pass to `ClusterHandle.wait_scan`.
 
-        Mirrors `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
+        Calls `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
 
         Args:
-            kube_bench: Configuration security (CIS).
-            kube_hunter: Penetration tests.
-            sonobuoy: Conformance; takes up to two hours.
-            format: The format of the bill.
-            label_selector: The labels of the pods that the bill is made of, for the scope `label-selector`.
-            location_name: The name of the store that keeps the bill.
-            location_uid: The uid of the store that keeps the bill.
-            namespace: The namespace that the bill is made of.
-            pod: The pod that the bill is made of, for the scope `pod`.
-            scope: What the bill is made of. By default the whole cluster.
-            syft: Software bill of materials.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            kube_bench: Whether to run kube-bench, the CIS configuration security scan.
+            kube_hunter: Whether to run kube-hunter, the penetration test.
+            sonobuoy: Whether to run the Sonobuoy conformance test, which takes up to two hours.
+            format: The format of the software bill of materials (SBOM).
+            label_selector: The label selector for the pods in the SBOM scan. Used with the `label-selector` scope.
+            location_name: The name of the backup location that stores the SBOM.
+            location_uid: The UID of the backup location that stores the SBOM.
+            namespace: The namespace that the SBOM scan covers.
+            pod: The pod that the SBOM scan covers. Used with the `pod` scope.
+            scope: The part of the cluster that the SBOM scan covers. Default: the whole cluster.
+            syft: Whether to run Syft to generate a software bill of materials (SBOM).
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3748,12 +3838,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def scan_reports(self, *, timeout: float | timedelta | None = None) -> palette.ScanReports:
-        """The reports of all scans, without their findings.
+        """Lists the cluster's scan reports, without their findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3770,17 +3860,19 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ScanReports:
-        """Waits until the scans of a request are done, and returns their reports.
+        """Waits until the requested scans have finished and returns their reports.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("ClusterHandle.wait_scan", {
             "uid": self.uid,
@@ -3797,12 +3889,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.KubeBenchReport:
-        """A report on configuration security with its findings.
+        """Gets a kube-bench (CIS configuration security) report, including its findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeBench`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3819,12 +3911,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.KubeHunterReport:
-        """A report on penetration tests with its findings.
+        """Gets a kube-hunter (penetration test) report, including its findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/kubeHunter`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3841,12 +3933,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.SonobuoyReport:
-        """A report on conformance with its findings.
+        """Gets a Sonobuoy (conformance) report, including its findings.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/sonobuoy`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3860,12 +3952,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.SyftReport:
-        """A report on software with its vulnerabilities.
+        """Gets a Syft (SBOM) report, including its vulnerabilities.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3880,12 +3972,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """The software bill of materials of one image.
+        """Downloads the software bill of materials (SBOM) of one container image.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
+        Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3898,12 +3990,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def delete_scan_report(self, report: str, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a report.
+        """Deletes a scan report.
 
-        Mirrors `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
+        Calls `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such scan.
@@ -3912,12 +4004,12 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def variables(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterVariables]:
-        """The variables of the cluster's profiles with their values.
+        """Lists the variables of the cluster's profiles and their values.
 
-        Mirrors `GET /v1/spectroclusters/{uid}/variables`.
+        Calls `GET /v1/spectroclusters/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such variable.
@@ -3931,12 +4023,12 @@ class AsyncClusterHandle(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes values; variables that are not named keep theirs. It may replace nodes.
+        """Updates variable values on the cluster. Variables that you omit keep their values. This may repave nodes.
 
-        Mirrors `PATCH /v1/spectroclusters/{uid}/variables`.
+        Calls `PATCH /v1/spectroclusters/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such variable.
@@ -3945,7 +4037,10 @@ class AsyncClusterHandle(Handle):
 
 
 class Clusters(Calls):
-    """Clusters."""
+    """Lists, validates, creates and imports clusters.
+
+    To act on one existing cluster, use `ClusterHandle`.
+    """
 
     __slots__ = ()
 
@@ -3961,18 +4056,18 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[palette.ClusterSummary]:
-        """The clusters, page by page.
+        """Lists the clusters that match the filter, one page at a time.
 
-        Mirrors `POST /v1/dashboard/spectroclusters/search`.
+        Calls `POST /v1/dashboard/spectroclusters/search`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            cloud: The cloud, e.g. `maas`.
-            deleted: Deleted clusters instead of the others.
-            nested: Virtual clusters, which run inside others, instead of the others.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            cloud: Only clusters of this cloud type, such as `maas`.
+            deleted: Whether to list deleted clusters instead of existing ones.
+            nested: Whether to list virtual clusters instead of regular ones.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "Clusters.list", {
             "name": name,
@@ -3990,12 +4085,12 @@ class Clusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Cluster:
-        """One cluster, by its uid or its name.
+        """Gets a cluster by UID or name.
 
-        Mirrors `GET /v1/spectroclusters/{uid}`.
+        Calls `GET /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -4004,28 +4099,28 @@ class Clusters(Calls):
 
     @checked
     def find(self, name: str, *, timeout: float | timedelta | None = None) -> palette.ClusterSummary:
-        """The cluster with exactly this name that is not deleted. A virtual cluster inside another is never meant.
+        """Finds a cluster by exact name. Deleted clusters and virtual clusters are ignored.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see, `InvalidInputError` if there are several, as in
-                different projects.
+            `NotFoundError` if your API key cannot see a cluster with this name. `InvalidInputError` if several clusters
+                have the name, for example in different projects.
         """
         return self._client.invoke("Clusters.find", {"name": name}, timeout)
 
     @checked
     def validate_name(self, name: str, *, timeout: float | timedelta | None = None) -> None:
-        """Asks whether a new cluster may have this name.
+        """Checks whether a name is available for a new cluster.
 
-        Mirrors `GET /v1/spectroclusters/validate/name`.
+        Calls `GET /v1/spectroclusters/validate/name`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` or `BadRequestError` with the server's reason if not.
+            `AlreadyExistsError` or `BadRequestError`, with the reason from Palette, if the name cannot be used.
         """
         self._client.invoke("Clusters.validate_name", {"name": name}, timeout)
 
@@ -4062,47 +4157,45 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ClusterProblem]:
-        """Has the server check a cluster without creating it, and answers what is wrong with it: nothing if it would be
-        created.
+        """Validates a cluster without creating it. Returns the problems that Palette found, or an empty list if the
+        cluster can be created.
 
-        Mirrors `POST /v1/spectroclusters/maas/validate`.
+        Calls `POST /v1/spectroclusters/maas/validate`.
 
         Args:
-            name: The name; unique in its project.
-            cloud_account_uid: The cloud account.
-            domain: The DNS domain in MAAS; it cannot be changed later.
-            labels: Labels; the console shows them as tags: `env` with the value `prod` as `env:prod`, one with the
-                value `spectro__tag` as its name alone.
-            annotations: Annotations.
-            profiles: The profiles: one for the infrastructure, and add-ons.
-            node_pools: The node pools; one of them is the control plane.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses; then every pool needs a network.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            template_uid: A cluster template in place of profiles; it makes the time zone mandatory.
-            cluster_type: Who manages it. By default `PureManage`.
-            backup_policy: When and what to back up.
-            scan_policy: When to scan.
-            os_patch_policy: When the nodes' operating system is patched.
-            control_plane_health_check_timeout: How long a control-plane node may be unready before it is replaced, e.g.
-                `10m`.
-            update_worker_pools_in_parallel: Whether worker pools are updated at the same time. By default one after the
-                other.
-            timezone: The time zone, e.g. `Europe/Berlin`.
-            pause: Whether Palette leaves the cluster alone.
-            meta_attribute: A free text about the cluster.
-            location: Where it stands.
-            host_cluster: Whether virtual clusters may run on it.
-            hyper_shift: OpenShift or HyperShift.
-            namespaces: Limits of namespaces.
-            rbacs: Role bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster. Must be unique within its project.
+            cloud_account_uid: The UID of the cloud account to use.
+            domain: The MAAS DNS domain. Cannot be changed after the cluster is created.
+            labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
+                tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
+            annotations: The annotations of the cluster.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            node_pools: The node pools. One of them must be the control plane pool.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses. If true, every node pool needs a `network`.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            template_uid: The UID of a cluster template to use instead of `profiles`. Requires `timezone`.
+            cluster_type: How Palette manages the cluster. Default: `PureManage`.
+            backup_policy: The schedule and content of backups.
+            scan_policy: The schedule of compliance scans.
+            os_patch_policy: The OS patching schedule for the nodes.
+            control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
+                such as `10m`.
+            update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
+            timezone: The time zone, such as `Europe/Berlin`.
+            pause: Whether Palette's management of the cluster is paused.
+            meta_attribute: Free-form text to store with the cluster.
+            location: The geographic location of the cluster.
+            host_cluster: The settings for hosting virtual clusters on this cluster.
+            hyper_shift: The OpenShift or HyperShift settings.
+            namespaces: The resource quotas for namespaces.
+            rbacs: The Kubernetes role bindings to create on the cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As any call, and for what makes the request one that Palette cannot check, such as an account that is not
-                there.
+            Fails if Palette cannot validate the request at all, for example because the cloud account does not exist.
         """
         return self._client.invoke("Clusters.validate", {
             "name": name,
@@ -4167,45 +4260,44 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a cluster and returns its uid; see `ClusterHandle.wait_running_and_healthy`.
+        """Creates a cluster and returns its UID. Use `ClusterHandle.wait_running_and_healthy` to wait for provisioning.
 
-        Mirrors `POST /v1/spectroclusters/maas`.
+        Calls `POST /v1/spectroclusters/maas`.
 
         Args:
-            name: The name; unique in its project.
-            cloud_account_uid: The cloud account.
-            domain: The DNS domain in MAAS; it cannot be changed later.
-            labels: Labels; the console shows them as tags: `env` with the value `prod` as `env:prod`, one with the
-                value `spectro__tag` as its name alone.
-            annotations: Annotations.
-            profiles: The profiles: one for the infrastructure, and add-ons.
-            node_pools: The node pools; one of them is the control plane.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses; then every pool needs a network.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            template_uid: A cluster template in place of profiles; it makes the time zone mandatory.
-            cluster_type: Who manages it. By default `PureManage`.
-            backup_policy: When and what to back up.
-            scan_policy: When to scan.
-            os_patch_policy: When the nodes' operating system is patched.
-            control_plane_health_check_timeout: How long a control-plane node may be unready before it is replaced, e.g.
-                `10m`.
-            update_worker_pools_in_parallel: Whether worker pools are updated at the same time. By default one after the
-                other.
-            timezone: The time zone, e.g. `Europe/Berlin`.
-            pause: Whether Palette leaves the cluster alone.
-            meta_attribute: A free text about the cluster.
-            location: Where it stands.
-            host_cluster: Whether virtual clusters may run on it.
-            hyper_shift: OpenShift or HyperShift.
-            namespaces: Limits of namespaces.
-            rbacs: Role bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster. Must be unique within its project.
+            cloud_account_uid: The UID of the cloud account to use.
+            domain: The MAAS DNS domain. Cannot be changed after the cluster is created.
+            labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
+                tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
+            annotations: The annotations of the cluster.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            node_pools: The node pools. One of them must be the control plane pool.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses. If true, every node pool needs a `network`.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            template_uid: The UID of a cluster template to use instead of `profiles`. Requires `timezone`.
+            cluster_type: How Palette manages the cluster. Default: `PureManage`.
+            backup_policy: The schedule and content of backups.
+            scan_policy: The schedule of compliance scans.
+            os_patch_policy: The OS patching schedule for the nodes.
+            control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
+                such as `10m`.
+            update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
+            timezone: The time zone, such as `Europe/Berlin`.
+            pause: Whether Palette's management of the cluster is paused.
+            meta_attribute: Free-form text to store with the cluster.
+            location: The geographic location of the cluster.
+            host_cluster: The settings for hosting virtual clusters on this cluster.
+            hyper_shift: The OpenShift or HyperShift settings.
+            namespaces: The resource quotas for namespaces.
+            rbacs: The Kubernetes role bindings to create on the cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError`, `BadRequestError` and as any call.
+            `AlreadyExistsError` if the name is in use. `BadRequestError` if Palette rejects the options.
         """
         return self._client.invoke("Clusters.create", {
             "name": name,
@@ -4252,21 +4344,21 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> palette.ClusterRate:
-        """What a cluster would cost per hour, for machines and disks of clouds that have a price.
+        """Estimates the hourly cost of a cluster. Covers the machines and disks of clouds that have pricing data.
 
-        Mirrors `POST /v1/spectroclusters/maas/rate`.
+        Calls `POST /v1/spectroclusters/maas/rate`.
 
         Args:
-            domain: The DNS domain in MAAS.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            node_pools: The node pools.
-            period: For how long. By default for an hour.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The MAAS DNS domain.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            node_pools: The node pools of the cluster.
+            period: The period to estimate the cost for. Default: one hour.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Clusters.rate", {
             "domain": domain,
@@ -4290,16 +4382,17 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """Profiles with values of one's own as an archive (`tar.gz`), from which a cluster can be made without Palette.
+        """Downloads a cluster definition as a `tar.gz` archive. You can use the archive to create a cluster without
+        Palette.
 
-        Mirrors `POST /v1/spectroclusters/spc/download`.
+        Calls `POST /v1/spectroclusters/spc/download`.
 
         Args:
-            name: The name.
-            cloud_type: The cloud, e.g. `maas`.
-            profiles: The profiles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster definition.
+            cloud_type: The cloud type, such as `maas`.
+            profiles: The profiles to include in the definition.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Clusters.download_definition", {
             "name": name,
@@ -4324,23 +4417,23 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Announces a cluster on MAAS that exists already, and returns its uid. It is imported once the manifest of
-        `ClusterHandle.import_manifest` is applied to it.
+        """Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
+        from `ClusterHandle.import_manifest` to the cluster.
 
-        Mirrors `POST /v1/spectroclusters/maas/import`.
+        Calls `POST /v1/spectroclusters/maas/import`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            mode: How far Palette may go. By default it manages the cluster.
-            ca_container_mount_path: Where the authority's certificate is in the containers.
-            ca_host_path: Where the authority's certificate is on the nodes.
-            http_proxy: The proxy for HTTP.
-            https_proxy: The proxy for HTTPS.
-            no_proxy: What is reached without a proxy, with commas.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster.
+            annotations: The annotations of the cluster.
+            labels: The labels of the cluster. The Palette console shows them as tags.
+            mode: The level of access that Palette has. Default: Palette manages the cluster.
+            ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.
+            ca_host_path: The path of the proxy's CA certificate on the nodes.
+            http_proxy: The URL of the HTTP proxy.
+            https_proxy: The URL of the HTTPS proxy.
+            no_proxy: The hosts that bypass the proxy, separated by commas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Clusters.import_existing", {
             "annotations": annotations,
@@ -4371,23 +4464,23 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Announces a cluster on any cloud that exists already, and returns its uid; otherwise like
+        """Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
         `Clusters.import_existing`.
 
-        Mirrors `POST /v1/spectroclusters/generic/import`.
+        Calls `POST /v1/spectroclusters/generic/import`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            mode: How far Palette may go. By default it manages the cluster.
-            ca_container_mount_path: Where the authority's certificate is in the containers.
-            ca_host_path: Where the authority's certificate is on the nodes.
-            http_proxy: The proxy for HTTP.
-            https_proxy: The proxy for HTTPS.
-            no_proxy: What is reached without a proxy, with commas.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster.
+            annotations: The annotations of the cluster.
+            labels: The labels of the cluster. The Palette console shows them as tags.
+            mode: The level of access that Palette has. Default: Palette manages the cluster.
+            ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.
+            ca_host_path: The path of the proxy's CA certificate on the nodes.
+            http_proxy: The URL of the HTTP proxy.
+            https_proxy: The URL of the HTTPS proxy.
+            no_proxy: The hosts that bypass the proxy, separated by commas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Clusters.import_generic", {
             "annotations": annotations,
@@ -4408,12 +4501,12 @@ class Clusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.ComponentUpgrades | None:
-        """Whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+        """Gets the default setting for automatic upgrades of Palette's components. Individual clusters can override it.
 
-        Mirrors `GET /v1/spectroclusters/upgrade/settings`.
+        Calls `GET /v1/spectroclusters/upgrade/settings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Clusters.default_component_upgrades", {}, timeout)
 
@@ -4424,18 +4517,21 @@ class Clusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+        """Sets the default for automatic upgrades of Palette's components. Individual clusters can override it.
 
-        Mirrors `POST /v1/spectroclusters/upgrade/settings`.
+        Calls `POST /v1/spectroclusters/upgrade/settings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Clusters.set_default_component_upgrades", {"upgrades": upgrades}, timeout)
 
 
 class AsyncClusters(Calls):
-    """Clusters."""
+    """Lists, validates, creates and imports clusters.
+
+    To act on one existing cluster, use `ClusterHandle`.
+    """
 
     __slots__ = ()
 
@@ -4451,18 +4547,18 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[palette.ClusterSummary]:
-        """The clusters, page by page.
+        """Lists the clusters that match the filter, one page at a time.
 
-        Mirrors `POST /v1/dashboard/spectroclusters/search`.
+        Calls `POST /v1/dashboard/spectroclusters/search`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            cloud: The cloud, e.g. `maas`.
-            deleted: Deleted clusters instead of the others.
-            nested: Virtual clusters, which run inside others, instead of the others.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            cloud: Only clusters of this cloud type, such as `maas`.
+            deleted: Whether to list deleted clusters instead of existing ones.
+            nested: Whether to list virtual clusters instead of regular ones.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "Clusters.list", {
             "name": name,
@@ -4480,12 +4576,12 @@ class AsyncClusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Cluster:
-        """One cluster, by its uid or its name.
+        """Gets a cluster by UID or name.
 
-        Mirrors `GET /v1/spectroclusters/{uid}`.
+        Calls `GET /v1/spectroclusters/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster.
@@ -4494,28 +4590,28 @@ class AsyncClusters(Calls):
 
     @checked
     async def find(self, name: str, *, timeout: float | timedelta | None = None) -> palette.ClusterSummary:
-        """The cluster with exactly this name that is not deleted. A virtual cluster inside another is never meant.
+        """Finds a cluster by exact name. Deleted clusters and virtual clusters are ignored.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see, `InvalidInputError` if there are several, as in
-                different projects.
+            `NotFoundError` if your API key cannot see a cluster with this name. `InvalidInputError` if several clusters
+                have the name, for example in different projects.
         """
         return await self._client.invoke("Clusters.find", {"name": name}, timeout)
 
     @checked
     async def validate_name(self, name: str, *, timeout: float | timedelta | None = None) -> None:
-        """Asks whether a new cluster may have this name.
+        """Checks whether a name is available for a new cluster.
 
-        Mirrors `GET /v1/spectroclusters/validate/name`.
+        Calls `GET /v1/spectroclusters/validate/name`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` or `BadRequestError` with the server's reason if not.
+            `AlreadyExistsError` or `BadRequestError`, with the reason from Palette, if the name cannot be used.
         """
         await self._client.invoke("Clusters.validate_name", {"name": name}, timeout)
 
@@ -4552,47 +4648,45 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ClusterProblem]:
-        """Has the server check a cluster without creating it, and answers what is wrong with it: nothing if it would be
-        created.
+        """Validates a cluster without creating it. Returns the problems that Palette found, or an empty list if the
+        cluster can be created.
 
-        Mirrors `POST /v1/spectroclusters/maas/validate`.
+        Calls `POST /v1/spectroclusters/maas/validate`.
 
         Args:
-            name: The name; unique in its project.
-            cloud_account_uid: The cloud account.
-            domain: The DNS domain in MAAS; it cannot be changed later.
-            labels: Labels; the console shows them as tags: `env` with the value `prod` as `env:prod`, one with the
-                value `spectro__tag` as its name alone.
-            annotations: Annotations.
-            profiles: The profiles: one for the infrastructure, and add-ons.
-            node_pools: The node pools; one of them is the control plane.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses; then every pool needs a network.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            template_uid: A cluster template in place of profiles; it makes the time zone mandatory.
-            cluster_type: Who manages it. By default `PureManage`.
-            backup_policy: When and what to back up.
-            scan_policy: When to scan.
-            os_patch_policy: When the nodes' operating system is patched.
-            control_plane_health_check_timeout: How long a control-plane node may be unready before it is replaced, e.g.
-                `10m`.
-            update_worker_pools_in_parallel: Whether worker pools are updated at the same time. By default one after the
-                other.
-            timezone: The time zone, e.g. `Europe/Berlin`.
-            pause: Whether Palette leaves the cluster alone.
-            meta_attribute: A free text about the cluster.
-            location: Where it stands.
-            host_cluster: Whether virtual clusters may run on it.
-            hyper_shift: OpenShift or HyperShift.
-            namespaces: Limits of namespaces.
-            rbacs: Role bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster. Must be unique within its project.
+            cloud_account_uid: The UID of the cloud account to use.
+            domain: The MAAS DNS domain. Cannot be changed after the cluster is created.
+            labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
+                tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
+            annotations: The annotations of the cluster.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            node_pools: The node pools. One of them must be the control plane pool.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses. If true, every node pool needs a `network`.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            template_uid: The UID of a cluster template to use instead of `profiles`. Requires `timezone`.
+            cluster_type: How Palette manages the cluster. Default: `PureManage`.
+            backup_policy: The schedule and content of backups.
+            scan_policy: The schedule of compliance scans.
+            os_patch_policy: The OS patching schedule for the nodes.
+            control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
+                such as `10m`.
+            update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
+            timezone: The time zone, such as `Europe/Berlin`.
+            pause: Whether Palette's management of the cluster is paused.
+            meta_attribute: Free-form text to store with the cluster.
+            location: The geographic location of the cluster.
+            host_cluster: The settings for hosting virtual clusters on this cluster.
+            hyper_shift: The OpenShift or HyperShift settings.
+            namespaces: The resource quotas for namespaces.
+            rbacs: The Kubernetes role bindings to create on the cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As any call, and for what makes the request one that Palette cannot check, such as an account that is not
-                there.
+            Fails if Palette cannot validate the request at all, for example because the cloud account does not exist.
         """
         return await self._client.invoke("Clusters.validate", {
             "name": name,
@@ -4657,45 +4751,44 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a cluster and returns its uid; see `ClusterHandle.wait_running_and_healthy`.
+        """Creates a cluster and returns its UID. Use `ClusterHandle.wait_running_and_healthy` to wait for provisioning.
 
-        Mirrors `POST /v1/spectroclusters/maas`.
+        Calls `POST /v1/spectroclusters/maas`.
 
         Args:
-            name: The name; unique in its project.
-            cloud_account_uid: The cloud account.
-            domain: The DNS domain in MAAS; it cannot be changed later.
-            labels: Labels; the console shows them as tags: `env` with the value `prod` as `env:prod`, one with the
-                value `spectro__tag` as its name alone.
-            annotations: Annotations.
-            profiles: The profiles: one for the infrastructure, and add-ons.
-            node_pools: The node pools; one of them is the control plane.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses; then every pool needs a network.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            template_uid: A cluster template in place of profiles; it makes the time zone mandatory.
-            cluster_type: Who manages it. By default `PureManage`.
-            backup_policy: When and what to back up.
-            scan_policy: When to scan.
-            os_patch_policy: When the nodes' operating system is patched.
-            control_plane_health_check_timeout: How long a control-plane node may be unready before it is replaced, e.g.
-                `10m`.
-            update_worker_pools_in_parallel: Whether worker pools are updated at the same time. By default one after the
-                other.
-            timezone: The time zone, e.g. `Europe/Berlin`.
-            pause: Whether Palette leaves the cluster alone.
-            meta_attribute: A free text about the cluster.
-            location: Where it stands.
-            host_cluster: Whether virtual clusters may run on it.
-            hyper_shift: OpenShift or HyperShift.
-            namespaces: Limits of namespaces.
-            rbacs: Role bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster. Must be unique within its project.
+            cloud_account_uid: The UID of the cloud account to use.
+            domain: The MAAS DNS domain. Cannot be changed after the cluster is created.
+            labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
+                tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
+            annotations: The annotations of the cluster.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            node_pools: The node pools. One of them must be the control plane pool.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses. If true, every node pool needs a `network`.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            template_uid: The UID of a cluster template to use instead of `profiles`. Requires `timezone`.
+            cluster_type: How Palette manages the cluster. Default: `PureManage`.
+            backup_policy: The schedule and content of backups.
+            scan_policy: The schedule of compliance scans.
+            os_patch_policy: The OS patching schedule for the nodes.
+            control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
+                such as `10m`.
+            update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
+            timezone: The time zone, such as `Europe/Berlin`.
+            pause: Whether Palette's management of the cluster is paused.
+            meta_attribute: Free-form text to store with the cluster.
+            location: The geographic location of the cluster.
+            host_cluster: The settings for hosting virtual clusters on this cluster.
+            hyper_shift: The OpenShift or HyperShift settings.
+            namespaces: The resource quotas for namespaces.
+            rbacs: The Kubernetes role bindings to create on the cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError`, `BadRequestError` and as any call.
+            `AlreadyExistsError` if the name is in use. `BadRequestError` if Palette rejects the options.
         """
         return await self._client.invoke("Clusters.create", {
             "name": name,
@@ -4742,21 +4835,21 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> palette.ClusterRate:
-        """What a cluster would cost per hour, for machines and disks of clouds that have a price.
+        """Estimates the hourly cost of a cluster. Covers the machines and disks of clouds that have pricing data.
 
-        Mirrors `POST /v1/spectroclusters/maas/rate`.
+        Calls `POST /v1/spectroclusters/maas/rate`.
 
         Args:
-            domain: The DNS domain in MAAS.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            node_pools: The node pools.
-            period: For how long. By default for an hour.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The MAAS DNS domain.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            node_pools: The node pools of the cluster.
+            period: The period to estimate the cost for. Default: one hour.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Clusters.rate", {
             "domain": domain,
@@ -4780,16 +4873,17 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> bytes:
-        """Profiles with values of one's own as an archive (`tar.gz`), from which a cluster can be made without Palette.
+        """Downloads a cluster definition as a `tar.gz` archive. You can use the archive to create a cluster without
+        Palette.
 
-        Mirrors `POST /v1/spectroclusters/spc/download`.
+        Calls `POST /v1/spectroclusters/spc/download`.
 
         Args:
-            name: The name.
-            cloud_type: The cloud, e.g. `maas`.
-            profiles: The profiles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster definition.
+            cloud_type: The cloud type, such as `maas`.
+            profiles: The profiles to include in the definition.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Clusters.download_definition", {
             "name": name,
@@ -4814,23 +4908,23 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Announces a cluster on MAAS that exists already, and returns its uid. It is imported once the manifest of
-        `ClusterHandle.import_manifest` is applied to it.
+        """Registers an existing MAAS cluster for import and returns its UID. To complete the import, apply the manifest
+        from `ClusterHandle.import_manifest` to the cluster.
 
-        Mirrors `POST /v1/spectroclusters/maas/import`.
+        Calls `POST /v1/spectroclusters/maas/import`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            mode: How far Palette may go. By default it manages the cluster.
-            ca_container_mount_path: Where the authority's certificate is in the containers.
-            ca_host_path: Where the authority's certificate is on the nodes.
-            http_proxy: The proxy for HTTP.
-            https_proxy: The proxy for HTTPS.
-            no_proxy: What is reached without a proxy, with commas.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster.
+            annotations: The annotations of the cluster.
+            labels: The labels of the cluster. The Palette console shows them as tags.
+            mode: The level of access that Palette has. Default: Palette manages the cluster.
+            ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.
+            ca_host_path: The path of the proxy's CA certificate on the nodes.
+            http_proxy: The URL of the HTTP proxy.
+            https_proxy: The URL of the HTTPS proxy.
+            no_proxy: The hosts that bypass the proxy, separated by commas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Clusters.import_existing", {
             "annotations": annotations,
@@ -4861,23 +4955,23 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Announces a cluster on any cloud that exists already, and returns its uid; otherwise like
+        """Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
         `Clusters.import_existing`.
 
-        Mirrors `POST /v1/spectroclusters/generic/import`.
+        Calls `POST /v1/spectroclusters/generic/import`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            mode: How far Palette may go. By default it manages the cluster.
-            ca_container_mount_path: Where the authority's certificate is in the containers.
-            ca_host_path: Where the authority's certificate is on the nodes.
-            http_proxy: The proxy for HTTP.
-            https_proxy: The proxy for HTTPS.
-            no_proxy: What is reached without a proxy, with commas.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster.
+            annotations: The annotations of the cluster.
+            labels: The labels of the cluster. The Palette console shows them as tags.
+            mode: The level of access that Palette has. Default: Palette manages the cluster.
+            ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.
+            ca_host_path: The path of the proxy's CA certificate on the nodes.
+            http_proxy: The URL of the HTTP proxy.
+            https_proxy: The URL of the HTTPS proxy.
+            no_proxy: The hosts that bypass the proxy, separated by commas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Clusters.import_generic", {
             "annotations": annotations,
@@ -4898,12 +4992,12 @@ class AsyncClusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.ComponentUpgrades | None:
-        """Whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+        """Gets the default setting for automatic upgrades of Palette's components. Individual clusters can override it.
 
-        Mirrors `GET /v1/spectroclusters/upgrade/settings`.
+        Calls `GET /v1/spectroclusters/upgrade/settings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Clusters.default_component_upgrades", {}, timeout)
 
@@ -4914,11 +5008,11 @@ class AsyncClusters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether Palette's own components are updated by themselves, where a cluster does not say otherwise.
+        """Sets the default for automatic upgrades of Palette's components. Individual clusters can override it.
 
-        Mirrors `POST /v1/spectroclusters/upgrade/settings`.
+        Calls `POST /v1/spectroclusters/upgrade/settings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Clusters.set_default_component_upgrades", {"upgrades": upgrades}, timeout)

@@ -15,43 +15,43 @@ from .._typing import NotRequired, TypedDict
 
 
 ClusterGroupType = Literal["hostCluster"]
-"""What a cluster group is made of. Mirrors `v1ClusterGroupSpec.type`.
+"""The type of a cluster group. Mirrors `v1ClusterGroupSpec.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `hostCluster`: Clusters that host virtual ones.
+* `hostCluster`: A group of clusters that host virtual clusters.
 """
 
 
 KubernetesDistribution = Literal["k3s", "cncf_k8s", "vcluster-generic"]
-"""What virtual clusters run. Mirrors `v1ClusterKubernetesDistroType`.
+"""The Kubernetes distribution that virtual clusters run. Mirrors `v1ClusterKubernetesDistroType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `k3s`: K3s.
-* `cncf_k8s`: Kubernetes as the CNCF publishes it.
-* `vcluster-generic`: vCluster's own.
+* `k3s`: The K3s distribution.
+* `cncf_k8s`: Upstream CNCF Kubernetes.
+* `vcluster-generic`: The generic vCluster distribution.
 """
 
 
 class ClusterGroup(Model):
-    """A cluster group. Mirrors `v1ClusterGroup`."""
+    """A cluster group: a set of host clusters on which users create virtual clusters. Mirrors `v1ClusterGroup`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The cluster group's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterGroupSpec:
-        """What it consists of."""
+        """The specification of the cluster group."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterGroupStatus:
-        """How it is."""
+        """The current status of the cluster group."""
         return self._get("status")
 
     @other_name
@@ -66,141 +66,141 @@ class ClusterGroup(Model):
 
 
 class ClusterGroupConfig(Model):
-    """What the virtual clusters of a group are like. Mirrors `v1ClusterGroupClustersConfig`."""
+    """The settings for the virtual clusters in a cluster group. Mirrors `v1ClusterGroupClustersConfig`."""
 
     __slots__ = ()
 
     @property
     def endpoint_type(self) -> palette.HostEndpointType | None:
-        """How they are reached."""
+        """How virtual clusters are exposed: through an ingress or a load balancer."""
         return self._get("endpoint_type")
 
     @property
     def hosts(self) -> list[ClusterGroupHost]:
-        """How they are reached on each host cluster."""
+        """The endpoint settings for each host cluster."""
         return self._get("hosts")
 
     @property
     def distribution(self) -> KubernetesDistribution | None:
-        """What they run."""
+        """The Kubernetes distribution that virtual clusters run."""
         return self._get("distribution")
 
     @property
     def limits(self) -> ClusterGroupLimits | None:
-        """What each may use."""
+        """The resource limits for each virtual cluster."""
         return self._get("limits")
 
     @property
     def values(self) -> str:
-        """The values of vCluster's Helm chart, in YAML."""
+        """The values for the vCluster Helm chart, as YAML."""
         return self._get("values")
 
 
 class ClusterGroupHost(Model):
-    """How virtual clusters are reached on a host cluster. Mirrors `v1ClusterGroupHostClusterConfig`."""
+    """The endpoint settings for the virtual clusters on one host cluster. Mirrors `v1ClusterGroupHostClusterConfig`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The host cluster's uid."""
+        """The UID of the host cluster."""
         return self._get("cluster_uid")
 
     @property
     def endpoint(self) -> palette.HostClusterEndpointConfig | None:
-        """Where they are reached."""
+        """The ingress or load balancer that exposes the virtual clusters."""
         return self._get("endpoint")
 
 
 class ClusterGroupHostOptions(TypedDict):
-    """A host cluster of a group. Mirrors `v1ClusterGroupHostClusterConfig`."""
+    """A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster
-    """The cluster's uid."""
+    """The UID of the cluster."""
     ingress_host: NotRequired[str]
-    """The ingress's host, e.g. `*.dev.example.com`."""
+    """The ingress hostname, such as `*.dev.example.com`."""
     ingress_port: NotRequired[int]
-    """The ingress's port."""
+    """The ingress port."""
     external_ips: NotRequired[str | Sequence[str]]
-    """The load balancer's external addresses."""
+    """The external IP addresses of the load balancer."""
     external_traffic_policy: NotRequired[str]
-    """The load balancer's traffic policy."""
+    """The external traffic policy of the load balancer."""
     source_ranges: NotRequired[str | Sequence[str]]
-    """The networks (CIDR) that may reach the load balancer."""
+    """The source CIDRs that are allowed to reach the load balancer."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ClusterGroupLimits(Model):
-    """What a virtual cluster may use. Mirrors `v1ClusterGroupLimitConfig`."""
+    """The resource limits for a virtual cluster. Mirrors `v1ClusterGroupLimitConfig`."""
 
     __slots__ = ()
 
     @property
     def cpu_milli_core(self) -> int:
-        """CPU, in thousandths of a core."""
+        """The CPU limit, in millicores."""
         return self._get("cpu_milli_core")
 
     @property
     def memory_mib(self) -> int:
-        """Memory, in MiB."""
+        """The memory limit, in MiB."""
         return self._get("memory_mib")
 
     @property
     def over_subscription(self) -> int:
-        """By how much the host clusters are oversubscribed, in percent."""
+        """The oversubscription of the host clusters, in percent."""
         return self._get("over_subscription")
 
     @property
     def storage_gib(self) -> int:
-        """Storage, in GiB."""
+        """The storage limit, in GiB."""
         return self._get("storage_gib")
 
 
 class ClusterGroupName(Model):
-    """The name of a cluster group. Mirrors `v1ObjectScopeEntity`."""
+    """The name, UID and scope of a cluster group. Mirrors `v1ObjectScopeEntity`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the cluster group."""
         return self._get("name")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to: `project`, `tenant` or `system`."""
+        """The scope that owns the cluster group: `project`, `tenant` or `system`."""
         return self._get("scope")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the cluster group."""
         return self._get("uid")
 
 
 class ClusterGroupSpec(Model):
-    """What a cluster group consists of. Mirrors `v1ClusterGroupSpec`."""
+    """The specification of a cluster group. Mirrors `v1ClusterGroupSpec`."""
 
     __slots__ = ()
 
     @property
     def profiles(self) -> list[palette.ClusterProfileTemplate]:
-        """The profiles that virtual clusters get."""
+        """The profiles that are applied to virtual clusters in the group."""
         return self._get("profiles")
 
     @property
     def clusters(self) -> list[palette.WorkspaceCluster]:
-        """The host clusters."""
+        """The host clusters in the group."""
         return self._get("clusters")
 
     @property
     def config(self) -> ClusterGroupConfig | None:
-        """What virtual clusters are like."""
+        """The settings for virtual clusters in the group."""
         return self._get("config")
 
     @property
     def kind(self) -> ClusterGroupType | None:
-        """What it is made of."""
+        """The type of the cluster group."""
         return self._get("kind")
 
     @other_name
@@ -210,29 +210,29 @@ class ClusterGroupSpec(Model):
 
 
 class ClusterGroupStatus(Model):
-    """Whether a cluster group can be used. Mirrors `v1ClusterGroupStatus`."""
+    """The status of a cluster group. Mirrors `v1ClusterGroupStatus`."""
 
     __slots__ = ()
 
     @property
     def is_active(self) -> bool:
-        """Whether it can."""
+        """Whether the cluster group is active and can be used."""
         return self._get("is_active")
 
 
 class ClusterGroupSummary(Model):
-    """A cluster group in a list. Mirrors `v1ClusterGroupSummary`."""
+    """A summary of a cluster group, as returned by list calls. Mirrors `v1ClusterGroupSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The cluster group's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterGroupSummarySpec:
-        """What it consists of."""
+        """The specification of the cluster group."""
         return self._get("spec")
 
     @other_name
@@ -247,82 +247,82 @@ class ClusterGroupSummary(Model):
 
 
 class ClusterGroupSummarySpec(Model):
-    """What a listed cluster group consists of. Mirrors `v1ClusterGroupSummarySpec`."""
+    """The specification in a cluster group summary. Mirrors `v1ClusterGroupSummarySpec`."""
 
     __slots__ = ()
 
     @property
     def profiles(self) -> list[palette.ProfileSummary]:
-        """The profiles that virtual clusters get."""
+        """The profiles that are applied to virtual clusters in the group."""
         return self._get("profiles")
 
     @property
     def endpoint_type(self) -> palette.HostEndpointType | None:
-        """How virtual clusters are reached."""
+        """How virtual clusters are exposed: through an ingress or a load balancer."""
         return self._get("endpoint_type")
 
     @property
     def host_clusters(self) -> list[palette.Reference]:
-        """The host clusters."""
+        """The host clusters in the group."""
         return self._get("host_clusters")
 
     @property
     def host_clusters_count(self) -> int:
-        """How many host clusters there are."""
+        """The number of host clusters in the group."""
         return self._get("host_clusters_count")
 
     @property
     def distribution(self) -> KubernetesDistribution | None:
-        """What virtual clusters run."""
+        """The Kubernetes distribution that virtual clusters run."""
         return self._get("distribution")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to: `project`, `tenant` or `system`."""
+        """The scope that owns the cluster group: `project`, `tenant` or `system`."""
         return self._get("scope")
 
     @property
     def virtual_clusters_count(self) -> int:
-        """How many virtual clusters there are."""
+        """The number of virtual clusters in the group."""
         return self._get("virtual_clusters_count")
 
 
 class ClusterGroups(Calls):
-    """Cluster groups."""
+    """Manages cluster groups."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[ClusterGroupSummary]:
-        """All of them.
+        """Lists all cluster groups.
 
-        Mirrors `GET /v1/clustergroups/hostCluster`.
+        Calls `GET /v1/clustergroups/hostCluster`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterGroups.list", {}, timeout)
 
     @checked
     def names(self, *, timeout: float | timedelta | None = None) -> List[ClusterGroupName]:
-        """The names of all cluster groups, which is all that a look-up needs.
+        """Lists only the names and UIDs of all cluster groups.
 
-        Mirrors `GET /v1/clustergroups/hostCluster/metadata`.
+        Calls `GET /v1/clustergroups/hostCluster/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterGroups.names", {}, timeout)
 
     @checked
     def find(self, name: str, *, timeout: float | timedelta | None = None) -> ClusterGroup:
-        """The one with exactly this name.
+        """Finds a cluster group by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a cluster group with this name.
         """
         return self._client.invoke("ClusterGroups.find", {"name": name}, timeout)
 
@@ -333,12 +333,12 @@ class ClusterGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterGroup:
-        """One cluster group.
+        """Gets a cluster group.
 
-        Mirrors `GET /v1/clustergroups/{uid}`.
+        Calls `GET /v1/clustergroups/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -364,25 +364,25 @@ class ClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a cluster group and returns its uid.
+        """Creates a cluster group and returns its UID.
 
-        Mirrors `POST /v1/clustergroups`.
+        Calls `POST /v1/clustergroups`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            profiles: The add-on profiles that virtual clusters get.
-            hosts: The host clusters.
-            endpoint_type: How virtual clusters are reached.
-            distribution: What virtual clusters run. By default K3s.
-            cpu_milli_core: The CPU that each virtual cluster may use, in thousandths of a core.
-            memory_mib: The memory that each virtual cluster may use, in MiB.
-            storage_gib: The storage that each virtual cluster may use, in GiB.
-            over_subscription: By how much the host clusters may be oversubscribed, in percent.
-            values: The values of vCluster's Helm chart, in YAML.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster group.
+            annotations: The annotations of the cluster group. The `description` annotation holds its description.
+            labels: The labels of the cluster group. The Palette console shows them as tags.
+            profiles: The add-on profiles to apply to virtual clusters in the group.
+            hosts: The host clusters in the group.
+            endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
+            distribution: The Kubernetes distribution that virtual clusters run. Default: K3s.
+            cpu_milli_core: The CPU limit for each virtual cluster, in millicores.
+            memory_mib: The memory limit for each virtual cluster, in MiB.
+            storage_gib: The storage limit for each virtual cluster, in GiB.
+            over_subscription: The allowed oversubscription of the host clusters, in percent.
+            values: The values for the vCluster Helm chart, as YAML.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterGroups.create", {
             "annotations": annotations,
@@ -416,21 +416,21 @@ class ClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a group's host clusters, and what virtual clusters on them are like.
+        """Replaces a cluster group's host clusters and virtual cluster settings.
 
-        Mirrors `PUT /v1/clustergroups/{uid}/hostCluster`.
+        Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
 
         Args:
-            hosts: The host clusters.
-            endpoint_type: How virtual clusters are reached.
-            distribution: What virtual clusters run. By default K3s.
-            cpu_milli_core: The CPU that each virtual cluster may use, in thousandths of a core.
-            memory_mib: The memory that each virtual cluster may use, in MiB.
-            storage_gib: The storage that each virtual cluster may use, in GiB.
-            over_subscription: By how much the host clusters may be oversubscribed, in percent.
-            values: The values of vCluster's Helm chart, in YAML.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hosts: The host clusters in the group.
+            endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
+            distribution: The Kubernetes distribution that virtual clusters run. Default: K3s.
+            cpu_milli_core: The CPU limit for each virtual cluster, in millicores.
+            memory_mib: The memory limit for each virtual cluster, in MiB.
+            storage_gib: The storage limit for each virtual cluster, in GiB.
+            over_subscription: The allowed oversubscription of the host clusters, in percent.
+            values: The values for the vCluster Helm chart, as YAML.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -461,14 +461,14 @@ class ClusterGroups(Calls):
     ) -> None:
         """Replaces a group's name, labels and annotations.
 
-        Mirrors `PUT /v1/clustergroups/{uid}/meta`.
+        Calls `PUT /v1/clustergroups/{uid}/meta`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the resource.
+            annotations: The annotations of the resource. The `description` annotation holds its description.
+            labels: The labels of the resource. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -490,14 +490,14 @@ class ClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profiles that virtual clusters of a group get.
+        """Replaces the profiles that are applied to a group's virtual clusters.
 
-        Mirrors `PUT /v1/clustergroups/{uid}/profiles`.
+        Calls `PUT /v1/clustergroups/{uid}/profiles`.
 
         Args:
-            profiles: The profiles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The complete list of profiles. An empty list removes all profiles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -515,12 +515,12 @@ class ClusterGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a cluster group. Its host clusters stay.
+        """Deletes a cluster group. Its host clusters are not deleted.
 
-        Mirrors `DELETE /v1/clustergroups/{uid}`.
+        Calls `DELETE /v1/clustergroups/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -529,41 +529,41 @@ class ClusterGroups(Calls):
 
 
 class AsyncClusterGroups(Calls):
-    """Cluster groups."""
+    """Manages cluster groups."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[ClusterGroupSummary]:
-        """All of them.
+        """Lists all cluster groups.
 
-        Mirrors `GET /v1/clustergroups/hostCluster`.
+        Calls `GET /v1/clustergroups/hostCluster`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterGroups.list", {}, timeout)
 
     @checked
     async def names(self, *, timeout: float | timedelta | None = None) -> List[ClusterGroupName]:
-        """The names of all cluster groups, which is all that a look-up needs.
+        """Lists only the names and UIDs of all cluster groups.
 
-        Mirrors `GET /v1/clustergroups/hostCluster/metadata`.
+        Calls `GET /v1/clustergroups/hostCluster/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterGroups.names", {}, timeout)
 
     @checked
     async def find(self, name: str, *, timeout: float | timedelta | None = None) -> ClusterGroup:
-        """The one with exactly this name.
+        """Finds a cluster group by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a cluster group with this name.
         """
         return await self._client.invoke("ClusterGroups.find", {"name": name}, timeout)
 
@@ -574,12 +574,12 @@ class AsyncClusterGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterGroup:
-        """One cluster group.
+        """Gets a cluster group.
 
-        Mirrors `GET /v1/clustergroups/{uid}`.
+        Calls `GET /v1/clustergroups/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -605,25 +605,25 @@ class AsyncClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a cluster group and returns its uid.
+        """Creates a cluster group and returns its UID.
 
-        Mirrors `POST /v1/clustergroups`.
+        Calls `POST /v1/clustergroups`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            profiles: The add-on profiles that virtual clusters get.
-            hosts: The host clusters.
-            endpoint_type: How virtual clusters are reached.
-            distribution: What virtual clusters run. By default K3s.
-            cpu_milli_core: The CPU that each virtual cluster may use, in thousandths of a core.
-            memory_mib: The memory that each virtual cluster may use, in MiB.
-            storage_gib: The storage that each virtual cluster may use, in GiB.
-            over_subscription: By how much the host clusters may be oversubscribed, in percent.
-            values: The values of vCluster's Helm chart, in YAML.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster group.
+            annotations: The annotations of the cluster group. The `description` annotation holds its description.
+            labels: The labels of the cluster group. The Palette console shows them as tags.
+            profiles: The add-on profiles to apply to virtual clusters in the group.
+            hosts: The host clusters in the group.
+            endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
+            distribution: The Kubernetes distribution that virtual clusters run. Default: K3s.
+            cpu_milli_core: The CPU limit for each virtual cluster, in millicores.
+            memory_mib: The memory limit for each virtual cluster, in MiB.
+            storage_gib: The storage limit for each virtual cluster, in GiB.
+            over_subscription: The allowed oversubscription of the host clusters, in percent.
+            values: The values for the vCluster Helm chart, as YAML.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterGroups.create", {
             "annotations": annotations,
@@ -657,21 +657,21 @@ class AsyncClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a group's host clusters, and what virtual clusters on them are like.
+        """Replaces a cluster group's host clusters and virtual cluster settings.
 
-        Mirrors `PUT /v1/clustergroups/{uid}/hostCluster`.
+        Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
 
         Args:
-            hosts: The host clusters.
-            endpoint_type: How virtual clusters are reached.
-            distribution: What virtual clusters run. By default K3s.
-            cpu_milli_core: The CPU that each virtual cluster may use, in thousandths of a core.
-            memory_mib: The memory that each virtual cluster may use, in MiB.
-            storage_gib: The storage that each virtual cluster may use, in GiB.
-            over_subscription: By how much the host clusters may be oversubscribed, in percent.
-            values: The values of vCluster's Helm chart, in YAML.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hosts: The host clusters in the group.
+            endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
+            distribution: The Kubernetes distribution that virtual clusters run. Default: K3s.
+            cpu_milli_core: The CPU limit for each virtual cluster, in millicores.
+            memory_mib: The memory limit for each virtual cluster, in MiB.
+            storage_gib: The storage limit for each virtual cluster, in GiB.
+            over_subscription: The allowed oversubscription of the host clusters, in percent.
+            values: The values for the vCluster Helm chart, as YAML.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -702,14 +702,14 @@ class AsyncClusterGroups(Calls):
     ) -> None:
         """Replaces a group's name, labels and annotations.
 
-        Mirrors `PUT /v1/clustergroups/{uid}/meta`.
+        Calls `PUT /v1/clustergroups/{uid}/meta`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the resource.
+            annotations: The annotations of the resource. The `description` annotation holds its description.
+            labels: The labels of the resource. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -731,14 +731,14 @@ class AsyncClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profiles that virtual clusters of a group get.
+        """Replaces the profiles that are applied to a group's virtual clusters.
 
-        Mirrors `PUT /v1/clustergroups/{uid}/profiles`.
+        Calls `PUT /v1/clustergroups/{uid}/profiles`.
 
         Args:
-            profiles: The profiles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The complete list of profiles. An empty list removes all profiles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.
@@ -756,12 +756,12 @@ class AsyncClusterGroups(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a cluster group. Its host clusters stay.
+        """Deletes a cluster group. Its host clusters are not deleted.
 
-        Mirrors `DELETE /v1/clustergroups/{uid}`.
+        Calls `DELETE /v1/clustergroups/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster group.

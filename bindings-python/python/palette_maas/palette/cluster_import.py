@@ -6,9 +6,9 @@ from typing import Literal
 
 
 ImportMode = Literal["read-only"]
-"""How far Palette may go with an imported cluster. Mirrors `v1ImportClusterConfig.importMode`.
+"""The level of access that Palette has to an imported cluster. Mirrors `v1ImportClusterConfig.importMode`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `read-only`: It only watches.
+* `read-only`: Palette only monitors the cluster.
 """

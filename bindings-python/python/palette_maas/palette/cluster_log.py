@@ -9,33 +9,33 @@ from .._model import Model, other_name
 
 
 LogMode = Literal["cluster", "app"]
-"""Whose logs are collected. Mirrors `v1ClusterLogFetcherRequest.mode`.
+"""The kind of logs to collect. Mirrors `v1ClusterLogFetcherRequest.mode`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `cluster`: Those of the cluster.
-* `app`: Those of applications.
+* `cluster`: Collect cluster logs.
+* `app`: Collect application logs.
 """
 
 
 class LogRequest(Model):
-    """Logs that were asked for. Mirrors `v1ClusterLogFetcher`."""
+    """A request to collect a cluster's logs. Mirrors `v1ClusterLogFetcher`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The log request's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> LogRequestSpec:
-        """What was collected."""
+        """The cluster and the collected log file."""
         return self._get("spec")
 
     @property
     def status(self) -> LogRequestStatus:
-        """Where it is."""
+        """The current status of the log request."""
         return self._get("status")
 
     @other_name
@@ -50,27 +50,27 @@ class LogRequest(Model):
 
 
 class LogRequestSpec(Model):
-    """What logs were collected. Mirrors `v1ClusterLogFetcherSpec`."""
+    """The cluster and log file of a log collection request. Mirrors `v1ClusterLogFetcherSpec`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def file(self) -> str:
-        """The file."""
+        """The collected log file."""
         return self._get("file")
 
 
 class LogRequestStatus(Model):
-    """Where a collection of logs is. Mirrors `v1ClusterLogFetcherStatus`."""
+    """The status of a log collection request. Mirrors `v1ClusterLogFetcherStatus`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the log request, as a free-form string from Palette."""
         return self._get("state")

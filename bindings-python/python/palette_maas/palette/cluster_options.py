@@ -10,160 +10,160 @@ from .._typing import NotRequired, TypedDict
 
 
 BindingType = Literal["RoleBinding", "ClusterRoleBinding"]
-"""How far a binding reaches. Mirrors `v1ClusterRbacBinding.type`.
+"""The kind of a Kubernetes role binding. Mirrors `v1ClusterRbacBinding.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `RoleBinding`: One namespace.
-* `ClusterRoleBinding`: The cluster.
+* `RoleBinding`: Grants the role within one namespace.
+* `ClusterRoleBinding`: Grants the role across the whole cluster.
 """
 
 
 DeploymentType = Literal["hypershift", "openshift"]
-"""The part in a HyperShift installation. Mirrors `v1ClusterDeploymentType`.
+"""The role of a cluster in a HyperShift deployment. Mirrors `v1ClusterDeploymentType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `hypershift`: Hosts control planes.
-* `openshift`: Has its control plane hosted.
+* `hypershift`: The cluster hosts the control planes of other clusters.
+* `openshift`: The cluster's control plane is hosted on another cluster.
 """
 
 
 HostEndpointType = Literal["Ingress", "LoadBalancer"]
-"""How virtual clusters are reached. Mirrors `v1HostClusterEndpoint.type`.
+"""How virtual clusters are exposed on their host cluster. Mirrors `v1HostClusterEndpoint.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Ingress`: Through an ingress.
-* `LoadBalancer`: Through a load balancer.
+* `Ingress`: Exposed through an ingress.
+* `LoadBalancer`: Exposed through a load balancer.
 """
 
 
 RoleKind = Literal["Role", "ClusterRole"]
-"""The kind of a role. Mirrors `v1ClusterRoleRef.kind`.
+"""The kind of a Kubernetes role. Mirrors `v1ClusterRoleRef.kind`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Role`: Of a namespace.
-* `ClusterRole`: Of the cluster.
+* `Role`: A namespaced role.
+* `ClusterRole`: A cluster-wide role.
 """
 
 
 SubjectType = Literal["User", "Group", "ServiceAccount"]
-"""Who gets a role. Mirrors `v1ClusterRbacSubjects.type`.
+"""The kind of subject in a Kubernetes role binding. Mirrors `v1ClusterRbacSubjects.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `User`: A user.
-* `Group`: A group.
-* `ServiceAccount`: A service account.
+* `User`: A Kubernetes user.
+* `Group`: A Kubernetes group.
+* `ServiceAccount`: A Kubernetes service account.
 """
 
 
 class HostClusterOptions(TypedDict):
-    """Whether virtual clusters may run on a cluster, and how they are reached. Mirrors `v1HostClusterConfig`."""
+    """The settings for hosting virtual clusters on a cluster. Mirrors `v1HostClusterConfig`."""
 
     enabled: NotRequired[bool]
-    """Whether they may."""
+    """Whether the cluster can host virtual clusters."""
     endpoint_type: NotRequired[HostEndpointType]
-    """How they are reached."""
+    """How virtual clusters are exposed: through an ingress or a load balancer."""
     ingress_host: NotRequired[str]
-    """The ingress's host."""
+    """The ingress hostname."""
     ingress_port: NotRequired[int]
-    """The ingress's port."""
+    """The ingress port."""
     external_ips: NotRequired[str | Sequence[str]]
-    """The load balancer's external addresses."""
+    """The external IP addresses of the load balancer."""
     external_traffic_policy: NotRequired[str]
-    """The load balancer's traffic policy."""
+    """The external traffic policy of the load balancer."""
     source_ranges: NotRequired[str | Sequence[str]]
-    """The networks (CIDR) that may reach the load balancer."""
+    """The source CIDRs that are allowed to reach the load balancer."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class HyperShiftOptions(TypedDict):
-    """OpenShift or HyperShift. Mirrors `v1HyperShiftConfig`."""
+    """The OpenShift or HyperShift settings of a cluster. Mirrors `v1HyperShiftConfig`."""
 
     deployment_type: NotRequired[DeploymentType]
-    """The part."""
+    """The cluster's role: a HyperShift host or a hosted OpenShift cluster."""
     host_cluster_uid: NotRequired[str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster]
-    """The cluster that hosts the control plane; required for `openshift`."""
+    """The UID of the cluster that hosts the control plane. Required for `openshift`."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class Location(TypedDict):
-    """Where a cluster stands. Mirrors `v1ClusterLocation`."""
+    """The geographic location of a cluster. Mirrors `v1ClusterLocation`."""
 
     country_code: NotRequired[str]
-    """The country's code."""
+    """The country code."""
     country_name: NotRequired[str]
-    """The country's name."""
+    """The country name."""
     region_code: NotRequired[str]
-    """The region's code."""
+    """The region code."""
     region_name: NotRequired[str]
-    """The region's name."""
+    """The region name."""
     latitude: NotRequired[float]
     """The latitude, in degrees."""
     longitude: NotRequired[float]
     """The longitude, in degrees."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class NamespaceOptions(TypedDict):
-    """The limits of a namespace. Mirrors `v1ClusterNamespaceResourceInputEntity`."""
+    """The resource quota for a namespace. Mirrors `v1ClusterNamespaceResourceInputEntity`."""
 
     name: str
-    """The name, or a pattern."""
+    """The namespace name, or a regular expression if `is_regex` is set."""
     is_regex: NotRequired[bool]
     """Whether the name is a regular expression."""
     cpu_cores: NotRequired[float]
-    """The most CPU cores."""
+    """Maximum number of CPU cores."""
     memory_mib: NotRequired[float]
-    """The most memory, in MiB."""
+    """Maximum memory, in MiB."""
     gpu_limit: NotRequired[int]
-    """The most GPUs; -1 means no limit."""
+    """Maximum number of GPUs. -1 means no limit."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class RbacOptions(TypedDict):
-    """Role bindings. Mirrors `v1ClusterRbacInputEntity`."""
+    """A named set of Kubernetes role bindings. Mirrors `v1ClusterRbacInputEntity`."""
 
     name: NotRequired[str]
-    """The name."""
+    """The name of the set of role bindings."""
     bindings: NotRequired[Sequence[RoleBindingOptions | Mapping[str, Any]]]
-    """The bindings."""
+    """The role bindings in the set."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class RoleBindingOptions(TypedDict):
-    """Who gets which role. Mirrors `v1ClusterRbacBinding`."""
+    """A Kubernetes role binding, which grants a role to subjects. Mirrors `v1ClusterRbacBinding`."""
 
     kind: NotRequired[BindingType]
-    """How far it reaches."""
+    """The kind of binding: `RoleBinding` or `ClusterRoleBinding`."""
     namespace: NotRequired[str]
-    """The namespace."""
+    """The namespace that a `RoleBinding` applies to."""
     role_kind: NotRequired[RoleKind]
-    """The role's kind."""
+    """The kind of role: `Role` or `ClusterRole`."""
     role_name: NotRequired[str]
     """The role's name."""
     subjects: NotRequired[Sequence[SubjectOptions | Mapping[str, Any]]]
-    """Who gets it."""
+    """The users, groups and service accounts that are granted the role."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class SubjectOptions(TypedDict):
-    """Who gets a role. Mirrors `v1ClusterRbacSubjects`."""
+    """A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`."""
 
     kind: NotRequired[SubjectType]
-    """Its kind."""
+    """The kind of subject: user, group or service account."""
     name: NotRequired[str]
-    """Its name."""
+    """The name of the user, group or service account."""
     namespace: NotRequired[str]
-    """Its namespace."""
+    """The namespace of the service account."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

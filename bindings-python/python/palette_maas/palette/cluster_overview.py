@@ -10,66 +10,66 @@ from .._model import Model, other_name
 
 
 FipsMode = Literal["full", "none", "partial", "unknown"]
-"""How far something follows FIPS. Mirrors `v1ClusterFipsMode`.
+"""A level of FIPS compliance. Mirrors `v1ClusterFipsMode`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `full`: In every part.
-* `none`: Not at all.
-* `partial`: In some parts.
-* `unknown`: Not known.
+* `full`: All components are FIPS-compliant.
+* `none`: No components are FIPS-compliant.
+* `partial`: Some components are FIPS-compliant.
+* `unknown`: The FIPS compliance is unknown.
 """
 
 
 class CloudConfigSummary(Model):
-    """Cloud and node pools of a cluster. Mirrors `v1CloudConfigMeta`."""
+    """A summary of a cluster's cloud configuration and node pools. Mirrors `v1CloudConfigMeta`."""
 
     __slots__ = ()
 
     @property
     def uid(self) -> str:
-        """The cloud configuration's uid."""
+        """The UID of the cloud configuration."""
         return self._get("uid")
 
     @property
     def cloud_type(self) -> str:
-        """The cloud."""
+        """The cloud type, such as `maas`."""
         return self._get("cloud_type")
 
     @property
     def node_pools(self) -> list[NodePoolSummary]:
-        """The node pools."""
+        """The node pools of the cluster."""
         return self._get("node_pools")
 
     @property
     def hybrid_node_pools(self) -> list[NodePoolSummary]:
-        """The node pools that other clusters lend."""
+        """The hybrid node pools, whose nodes are provided by other clusters."""
         return self._get("hybrid_node_pools")
 
 
 class CloudCost(Model):
-    """What the cloud costs. Mirrors `v1CloudCost`."""
+    """A cloud infrastructure cost, split into compute and storage. Mirrors `v1CloudCost`."""
 
     __slots__ = ()
 
     @property
     def compute(self) -> float:
-        """Machines, per hour."""
+        """The compute cost, per hour."""
         return self._get("compute")
 
     @property
     def storage(self) -> float:
-        """Disks, per hour."""
+        """The storage cost, per hour."""
         return self._get("storage")
 
     @property
     def total(self) -> float:
-        """All together, per hour."""
+        """The total cost, per hour."""
         return self._get("total")
 
 
 class ClusterCoordinates(Model):
-    """Where a listed cluster stands. Mirrors `v1ClusterMetaSpecLocation`."""
+    """The geographic location in a cluster summary. Mirrors `v1ClusterMetaSpecLocation`."""
 
     __slots__ = ()
 
@@ -80,91 +80,91 @@ class ClusterCoordinates(Model):
 
     @property
     def country_code(self) -> str:
-        """The country's code."""
+        """The country code."""
         return self._get("country_code")
 
     @property
     def country_name(self) -> str:
-        """The country's name."""
+        """The country name."""
         return self._get("country_name")
 
     @property
     def region_code(self) -> str:
-        """The region's code."""
+        """The region code."""
         return self._get("region_code")
 
     @property
     def region_name(self) -> str:
-        """The region's name."""
+        """The region name."""
         return self._get("region_name")
 
 
 class ClusterFips(Model):
-    """Whether a cluster follows FIPS. Mirrors `v1ClusterFips`."""
+    """The FIPS compliance of a cluster or profile. Mirrors `v1ClusterFips`."""
 
     __slots__ = ()
 
     @property
     def mode(self) -> FipsMode | None:
-        """The mode."""
+        """The level of FIPS compliance."""
         return self._get("mode")
 
 
 class ClusterImport(Model):
-    """How far the import of a cluster is. Mirrors `v1ClusterImport`."""
+    """The import status of a cluster. Mirrors `v1ClusterImport`."""
 
     __slots__ = ()
 
     @property
     def import_link(self) -> str:
-        """The command or the address that imports it."""
+        """The command or URL that imports the cluster."""
         return self._get("import_link")
 
     @property
     def is_brownfield(self) -> bool:
-        """Whether it existed before Palette."""
+        """Whether the cluster was created outside Palette."""
         return self._get("is_brownfield")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the import, as a free-form string from Palette."""
         return self._get("state")
 
 
 class ClusterMetrics(Model):
-    """What a cluster uses. Mirrors `v1SpectroClusterMetrics`."""
+    """The CPU and memory usage of a cluster. Mirrors `v1SpectroClusterMetrics`."""
 
     __slots__ = ()
 
     @property
     def cpu(self) -> ResourceMetrics | None:
-        """CPU."""
+        """The CPU usage."""
         return self._get("cpu")
 
     @property
     def memory(self) -> ResourceMetrics | None:
-        """Memory."""
+        """The memory usage."""
         return self._get("memory")
 
 
 class ClusterOverview(Model):
-    """A cluster at a glance. Mirrors `v1SpectroClusterUidSummary`."""
+    """A dashboard overview of a cluster. Mirrors `v1SpectroClusterUidSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name, uid, labels."""
+        """The cluster's metadata, including its name, UID and labels."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterOverviewSpec:
-        """What it consists of."""
+        """The specification of the cluster."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterOverviewStatus:
-        """How it is."""
+        """The current status of the cluster."""
         return self._get("status")
 
     @other_name
@@ -184,176 +184,178 @@ class ClusterOverview(Model):
 
 
 class ClusterOverviewSpec(Model):
-    """What a cluster consists of. Mirrors the `spec` of `v1SpectroClusterUidSummary`."""
+    """The cloud configuration, cloud account and profiles in a cluster overview. Mirrors the `spec` of
+    `v1SpectroClusterUidSummary`.
+    """
 
     __slots__ = ()
 
     @property
     def cloud_config(self) -> CloudConfigSummary | None:
-        """Cloud and node pools."""
+        """A summary of the cloud configuration and node pools."""
         return self._get("cloud_config")
 
     @property
     def cloud_account(self) -> palette.Reference | None:
-        """The cloud account."""
+        """The cloud account that the cluster uses."""
         return self._get("cloud_account")
 
     @property
     def profiles(self) -> list[ProfileSummary]:
-        """The attached profiles."""
+        """The profiles attached to the cluster."""
         return self._get("profiles")
 
     @property
     def architectures(self) -> list[palette.Architecture]:
-        """The architectures of its nodes."""
+        """The CPU architectures of the cluster's nodes."""
         return self._get("architectures")
 
     @property
     def profile(self) -> ProfileSummary | None:
-        """The infrastructure's profile."""
+        """The infrastructure profile of the cluster."""
         return self._get("profile")
 
 
 class ClusterOverviewStatus(Model):
-    """How a cluster is, with its health. Mirrors `v1SpectroClusterUidStatusSummary`."""
+    """The status and health in a cluster overview. Mirrors `v1SpectroClusterUidStatusSummary`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> palette.ClusterState | None:
-        """Where it is."""
+        """The lifecycle state of the cluster."""
         return self._get("state")
 
     @property
     def health(self) -> palette.Health | None:
-        """How it feels; absent while it is being provisioned."""
+        """The health of the cluster. Absent while the cluster is being provisioned."""
         return self._get("health")
 
     @property
     def kube_meta(self) -> KubeMeta | None:
-        """Versions and kubeconfigs."""
+        """The Kubernetes version and the availability of kubeconfigs."""
         return self._get("kube_meta")
 
     @property
     def conditions(self) -> list[palette.Condition]:
-        """The steps of its provisioning."""
+        """The conditions that track the cluster's provisioning."""
         return self._get("conditions")
 
     @property
     def packs(self) -> list[palette.PackStatus]:
-        """The state of each pack."""
+        """The installation status of each pack."""
         return self._get("packs")
 
     @property
     def api_endpoints(self) -> list[palette.ApiEndpoint]:
-        """Where its API server is."""
+        """The endpoints of the cluster's Kubernetes API server."""
         return self._get("api_endpoints")
 
     @property
     def notifications(self) -> palette.PendingNotifications | None:
-        """Whether an update waits for approval."""
+        """Shows whether an update is waiting for approval."""
         return self._get("notifications")
 
     @property
     def abort_timestamp(self) -> datetime | None:
-        """When its creation was aborted."""
+        """When the cluster's creation was aborted, if it was."""
         return self._get("abort_timestamp")
 
     @property
     def add_on_services(self) -> list[palette.AddOnService]:
-        """Services of its add-ons."""
+        """The services that the cluster's add-ons expose."""
         return self._get("add_on_services")
 
     @property
     def import_status(self) -> ClusterImport | None:
-        """How far its import is."""
+        """The import status, for an imported cluster."""
         return self._get("import_status")
 
     @property
     def cost(self) -> ResourceCost | None:
-        """What it has cost."""
+        """The accumulated cost of the cluster."""
         return self._get("cost")
 
     @property
     def fips(self) -> ClusterFips | None:
-        """Whether it follows FIPS."""
+        """The FIPS compliance of the cluster."""
         return self._get("fips")
 
     @property
     def hourly_rate(self) -> ResourceCost | None:
-        """What it costs per hour."""
+        """The hourly cost of the cluster."""
         return self._get("hourly_rate")
 
     @property
     def location(self) -> ClusterCoordinates | None:
-        """Where it stands."""
+        """The geographic location of the cluster."""
         return self._get("location")
 
     @property
     def metrics(self) -> ClusterMetrics | None:
-        """What it uses."""
+        """The CPU and memory usage of the cluster."""
         return self._get("metrics")
 
     @property
     def services(self) -> list[palette.LoadBalancerService]:
-        """Addresses of its services."""
+        """The load balancer services that the cluster exposes."""
         return self._get("services")
 
     @property
     def spc_apply(self) -> palette.ApplyStatus | None:
-        """Whether a change of profiles waits to be carried out."""
+        """Shows whether a profile change is waiting to be applied."""
         return self._get("spc_apply")
 
     @property
     def upgrades(self) -> list[palette.Upgrade]:
-        """Past upgrades."""
+        """The upgrade history of the cluster."""
         return self._get("upgrades")
 
     @property
     def virtual_clusters(self) -> VirtualClusters | None:
-        """Virtual clusters on it, or the cluster that it runs on."""
+        """The virtual clusters on this cluster or, for a virtual cluster, its host cluster."""
         return self._get("virtual_clusters")
 
     @property
     def workspaces(self) -> list[palette.Reference]:
-        """The workspaces that it belongs to."""
+        """The workspaces that the cluster belongs to."""
         return self._get("workspaces")
 
 
 class ClusterSettingsSummary(Model):
-    """Settings of a listed cluster. Mirrors `v1ClusterConfigResponse`."""
+    """The time zone and cluster group in a cluster summary. Mirrors `v1ClusterConfigResponse`."""
 
     __slots__ = ()
 
     @property
     def host_cluster(self) -> HostClusterSummary | None:
-        """The cluster group that it belongs to."""
+        """The cluster group that the cluster belongs to."""
         return self._get("host_cluster")
 
     @property
     def timezone(self) -> str:
-        """The time zone, e.g. `Europe/Berlin`."""
+        """The time zone, such as `Europe/Berlin`."""
         return self._get("timezone")
 
 
 class ClusterSummary(Model):
-    """A cluster in a list. Mirrors `v1SpectroClusterSummary`."""
+    """A summary of a cluster, as returned by list calls. Mirrors `v1SpectroClusterSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name, uid, labels."""
+        """The cluster's metadata, including its name, UID and labels."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterSummarySpec:
-        """What it consists of."""
+        """The specification of the cluster."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterSummaryStatus:
-        """How it is."""
+        """The current status of the cluster."""
         return self._get("status")
 
     @other_name
@@ -373,183 +375,185 @@ class ClusterSummary(Model):
 
 
 class ClusterSummarySpec(Model):
-    """What a listed cluster consists of. Mirrors the `specSummary` of `v1SpectroClusterSummary`."""
+    """The cloud configuration, project and profiles in a cluster summary. Mirrors the `specSummary` of
+    `v1SpectroClusterSummary`.
+    """
 
     __slots__ = ()
 
     @property
     def cloud_config(self) -> CloudConfigSummary | None:
-        """Cloud and node pools."""
+        """A summary of the cloud configuration and node pools."""
         return self._get("cloud_config")
 
     @property
     def cloud_account_meta(self) -> palette.Reference | None:
-        """The cloud account."""
+        """The cloud account that the cluster uses."""
         return self._get("cloud_account_meta")
 
     @property
     def project_meta(self) -> palette.Reference | None:
-        """The project."""
+        """The project that contains the cluster."""
         return self._get("project_meta")
 
     @property
     def profiles(self) -> list[ProfileSummary]:
-        """The attached profiles."""
+        """The profiles attached to the cluster."""
         return self._get("profiles")
 
     @property
     def architectures(self) -> list[palette.Architecture]:
-        """The architectures of its nodes."""
+        """The CPU architectures of the cluster's nodes."""
         return self._get("architectures")
 
     @property
     def settings(self) -> ClusterSettingsSummary | None:
-        """Settings."""
+        """The cluster's time zone and cluster group."""
         return self._get("settings")
 
     @property
     def profile(self) -> ProfileSummary | None:
-        """The infrastructure's profile."""
+        """The infrastructure profile of the cluster."""
         return self._get("profile")
 
 
 class ClusterSummaryStatus(Model):
-    """How a listed cluster is. Mirrors the `status` of `v1SpectroClusterSummary`."""
+    """The status and health in a cluster summary. Mirrors the `status` of `v1SpectroClusterSummary`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> palette.ClusterState | None:
-        """Where it is."""
+        """The lifecycle state of the cluster."""
         return self._get("state")
 
     @property
     def health(self) -> palette.Health | None:
-        """How it feels."""
+        """The health of the cluster."""
         return self._get("health")
 
     @property
     def repave(self) -> palette.RepaveSummary | None:
-        """Whether a repave waits for approval."""
+        """The repave status, which shows whether a repave is waiting for approval."""
         return self._get("repave")
 
     @property
     def notifications(self) -> palette.PendingNotifications | None:
-        """Whether an update waits for approval."""
+        """Shows whether an update is waiting for approval."""
         return self._get("notifications")
 
     @property
     def import_status(self) -> ClusterImport | None:
-        """How far its import is."""
+        """The import status, for an imported cluster."""
         return self._get("import_status")
 
     @property
     def cost(self) -> ResourceCost | None:
-        """What it has cost."""
+        """The accumulated cost of the cluster."""
         return self._get("cost")
 
     @property
     def fips(self) -> ClusterFips | None:
-        """Whether it follows FIPS."""
+        """The FIPS compliance of the cluster."""
         return self._get("fips")
 
     @property
     def hourly_rate(self) -> ResourceCost | None:
-        """What it costs per hour."""
+        """The hourly cost of the cluster."""
         return self._get("hourly_rate")
 
     @property
     def location(self) -> ClusterCoordinates | None:
-        """Where it stands."""
+        """The geographic location of the cluster."""
         return self._get("location")
 
     @property
     def metrics(self) -> ClusterMetrics | None:
-        """What it uses."""
+        """The CPU and memory usage of the cluster."""
         return self._get("metrics")
 
     @property
     def virtual_clusters(self) -> VirtualClusters | None:
-        """Virtual clusters on it, or the cluster that it runs on."""
+        """The virtual clusters on this cluster or, for a virtual cluster, its host cluster."""
         return self._get("virtual_clusters")
 
 
 class HostClusterSummary(Model):
-    """The cluster group of a listed cluster. Mirrors `v1HostClusterConfigResponse`."""
+    """The cluster group in a cluster summary. Mirrors `v1HostClusterConfigResponse`."""
 
     __slots__ = ()
 
     @property
     def cluster_group(self) -> palette.Reference | None:
-        """The cluster group."""
+        """The cluster group that the cluster belongs to."""
         return self._get("cluster_group")
 
 
 class KubeMeta(Model):
-    """Versions and kubeconfigs. Mirrors `v1KubeMeta`."""
+    """The Kubernetes version of a cluster and the availability of its kubeconfigs. Mirrors `v1KubeMeta`."""
 
     __slots__ = ()
 
     @property
     def kubernetes_version(self) -> str:
-        """The version of Kubernetes."""
+        """The Kubernetes version."""
         return self._get("kubernetes_version")
 
     @property
     def has_kube_config(self) -> bool:
-        """Whether the administrator's kubeconfig can be read."""
+        """Whether the admin kubeconfig is available."""
         return self._get("has_kube_config")
 
     @property
     def has_kube_config_client(self) -> bool:
-        """Whether the users' kubeconfig can be read."""
+        """Whether the client (user) kubeconfig is available."""
         return self._get("has_kube_config_client")
 
     @property
     def has_manifest(self) -> bool:
-        """Whether there is a manifest."""
+        """Whether a manifest is available for the cluster."""
         return self._get("has_manifest")
 
 
 class LifecycleStatus(Model):
-    """Whether a virtual cluster is paused. Mirrors `v1LifecycleStatus`."""
+    """The pause status of a virtual cluster. Mirrors `v1LifecycleStatus`."""
 
     __slots__ = ()
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def state(self) -> str:
-        """Where it is: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`."""
+        """The lifecycle state: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`."""
         return self._get("state")
 
 
 class NodePoolSummary(Model):
-    """A node pool at a glance. Mirrors `v1MachinePoolMeta`."""
+    """A summary of a node pool. Mirrors `v1MachinePoolMeta`."""
 
     __slots__ = ()
 
     @property
     def is_control_plane(self) -> bool:
-        """Whether its nodes are the control plane."""
+        """Whether this is the control plane pool."""
         return self._get("is_control_plane")
 
     @property
     def size(self) -> int:
-        """The nodes that it is to have."""
+        """The desired number of nodes."""
         return self._get("size")
 
     @property
     def healthy(self) -> int:
-        """The healthy ones."""
+        """The number of healthy nodes."""
         return self._get("healthy")
 
     @property
     def maintenance_mode(self) -> int:
-        """Those in maintenance."""
+        """The number of nodes in maintenance mode."""
         return self._get("maintenance_mode")
 
     @property
@@ -559,53 +563,53 @@ class NodePoolSummary(Model):
 
     @property
     def cloud_type(self) -> str:
-        """The cloud, e.g. `maas` or `all`."""
+        """The cloud type, such as `maas` or `all`."""
         return self._get("cloud_type")
 
     @property
     def infra_profile(self) -> ProfileSummary | None:
-        """The profile of its nodes, if it has one of its own."""
+        """The pool's own infrastructure profile, if it has one."""
         return self._get("infra_profile")
 
 
 class ProfileSummary(Model):
-    """A profile of a cluster at a glance. Mirrors `v1ClusterProfileTemplateMeta`."""
+    """A summary of a profile that is attached to a cluster. Mirrors `v1ClusterProfileTemplateMeta`."""
 
     __slots__ = ()
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the profile."""
         return self._get("uid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the profile."""
         return self._get("name")
 
     @property
     def kind(self) -> str:
-        """What it is for."""
+        """The profile type, such as `cluster`, `infra` or `add-on`."""
         return self._get("kind")
 
     @property
     def version(self) -> int:
-        """Counts the changes."""
+        """A revision counter that increases when the profile changes."""
         return self._get("version")
 
     @property
     def packs(self) -> list[palette.Pack]:
-        """The packs."""
+        """The packs in the profile."""
         return self._get("packs")
 
     @property
     def cloud_type(self) -> str:
-        """The cloud, e.g. `maas` or `all`."""
+        """The cloud type, such as `maas` or `all`."""
         return self._get("cloud_type")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the profile, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
     @other_name
@@ -615,88 +619,88 @@ class ProfileSummary(Model):
 
 
 class ResourceCost(Model):
-    """What something costs. Mirrors `v1ResourceCost`."""
+    """The cost of a resource. Mirrors `v1ResourceCost`."""
 
     __slots__ = ()
 
     @property
     def cloud(self) -> CloudCost | None:
-        """What the cloud costs."""
+        """The cloud infrastructure cost."""
         return self._get("cloud")
 
     @property
     def total(self) -> float:
-        """All together, per hour."""
+        """The total cost, per hour."""
         return self._get("total")
 
 
 class ResourceMetrics(Model):
-    """What is used of one resource. Mirrors `v1ComputeMetrics`."""
+    """Usage metrics for one resource, such as CPU or memory. Mirrors `v1ComputeMetrics`."""
 
     __slots__ = ()
 
     @property
     def last_updated_time(self) -> datetime | None:
-        """When it was last measured."""
+        """When the metrics were last updated."""
         return self._get("last_updated_time")
 
     @property
     def limit(self) -> float:
-        """The limit."""
+        """The total of the resource limits."""
         return self._get("limit")
 
     @property
     def request(self) -> float:
-        """What is asked for."""
+        """The total of the resource requests."""
         return self._get("request")
 
     @property
     def total(self) -> float:
-        """What there is."""
+        """The total capacity."""
         return self._get("total")
 
     @property
     def unit(self) -> str:
-        """The unit."""
+        """The unit of the values."""
         return self._get("unit")
 
     @property
     def usage(self) -> float:
-        """What is used."""
+        """The amount in use."""
         return self._get("usage")
 
 
 class VirtualClusters(Model):
-    """Virtual clusters on a cluster, or the cluster that a virtual one runs on. Mirrors `v1Virtual`."""
+    """The virtual clusters on a host cluster, or the host of a virtual cluster. Mirrors `v1Virtual`."""
 
     __slots__ = ()
 
     @property
     def app_deployments(self) -> list[palette.Reference]:
-        """The applications."""
+        """The application deployments on the virtual cluster."""
         return self._get("app_deployments")
 
     @property
     def cluster_group(self) -> palette.Reference | None:
-        """The cluster group."""
+        """The cluster group that the cluster belongs to."""
         return self._get("cluster_group")
 
     @property
     def host_cluster(self) -> palette.Reference | None:
-        """The cluster that it runs on."""
+        """The host cluster, if this is a virtual cluster."""
         return self._get("host_cluster")
 
     @property
     def lifecycle_status(self) -> LifecycleStatus | None:
-        """Whether it is paused."""
+        """Shows whether the virtual cluster is running or paused."""
         return self._get("lifecycle_status")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the virtual cluster, as a free-form string from Palette."""
         return self._get("state")
 
     @property
     def virtual_clusters(self) -> list[palette.Reference]:
-        """The virtual clusters."""
+        """The virtual clusters that run on this cluster."""
         return self._get("virtual_clusters")

@@ -15,93 +15,93 @@ from .._typing import NotRequired, TypedDict
 
 
 FileFormat = Literal["yaml", "json"]
-"""The format of a file.
+"""The file format for exporting or importing a profile.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `yaml`: YAML.
-* `json`: JSON.
+* `yaml`: The YAML format.
+* `json`: The JSON format.
 """
 
 
 ProfileType = Literal["cluster", "infra", "add-on", "system"]
-"""What a profile is for. Mirrors `v1ProfileType`.
+"""The type of a cluster profile. Mirrors `v1ProfileType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `cluster`: A whole cluster.
-* `infra`: The layers below the add-ons.
-* `add-on`: Add-ons.
-* `system`: Palette's own.
+* `cluster`: A full profile, with infrastructure layers and add-ons.
+* `infra`: An infrastructure profile, with the OS, Kubernetes, network and storage layers.
+* `add-on`: An add-on profile.
+* `system`: A profile that Palette itself uses.
 """
 
 
 Scope = Literal["system", "tenant", "project", "resource"]
-"""Whom something belongs to. Mirrors `v1Scope`.
+"""The scope that a resource or role belongs to. Mirrors `v1Scope`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `system`: To Palette itself.
-* `tenant`: To the tenant.
-* `project`: To a project.
-* `resource`: To single resources.
+* `system`: The whole Palette installation.
+* `tenant`: The tenant, across all of its projects.
+* `project`: A single project.
+* `resource`: Individual resources.
 """
 
 
 class BulkDeletion(Model):
-    """What became of a deletion of several things. Mirrors `v1BulkDeleteResponse`."""
+    """The result of a bulk deletion. Mirrors `v1BulkDeleteResponse`."""
 
     __slots__ = ()
 
     @property
     def deleted_count(self) -> int:
-        """How many were deleted."""
+        """The number of resources that were deleted."""
         return self._get("deleted_count")
 
     @property
     def failures(self) -> list[DeletionFailure]:
-        """Those that were not, and why."""
+        """The resources that could not be deleted, with the reasons."""
         return self._get("failures")
 
     @property
     def is_succeeded(self) -> bool:
-        """Whether it succeeded."""
+        """Whether the deletion succeeded."""
         return self._get("is_succeeded")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
 
 class ClusterProfile(Model):
-    """A cluster profile of one version. Mirrors `v1ClusterProfile`."""
+    """One version of a cluster profile, the stack of packs that Palette installs on a cluster. Mirrors `v1ClusterProfile`."""
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The cluster profile's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterProfileSpec:
-        """What it consists of."""
+        """The specification of the cluster profile."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterProfileStatus:
-        """Where it is in use."""
+        """The profile's status, including the clusters that use it."""
         return self._get("status")
 
     @other_name
@@ -121,13 +121,13 @@ class ClusterProfile(Model):
 
 
 class ClusterProfileSpec(Model):
-    """What a profile consists of. Mirrors `v1ClusterProfileSpec`."""
+    """The specification of a profile. Mirrors `v1ClusterProfileSpec`."""
 
     __slots__ = ()
 
     @property
     def version(self) -> str:
-        """The profile's version, e.g. `1.2.0`."""
+        """The profile's version, such as `1.2.0`."""
         return self._get("version")
 
     @property
@@ -137,74 +137,74 @@ class ClusterProfileSpec(Model):
 
     @property
     def published(self) -> ClusterProfileTemplate | None:
-        """What clusters get."""
+        """The published content, which clusters use."""
         return self._get("published")
 
     @property
     def draft(self) -> ClusterProfileTemplate | None:
-        """What is being edited."""
+        """The unpublished draft."""
         return self._get("draft")
 
 
 class ClusterProfileStatus(Model):
-    """Where a profile is in use. Mirrors `v1ClusterProfileStatus`."""
+    """The status of a cluster profile, including where it is used. Mirrors `v1ClusterProfileStatus`."""
 
     __slots__ = ()
 
     @property
     def is_published(self) -> bool:
-        """Whether it is published."""
+        """Whether the profile is published."""
         return self._get("is_published")
 
     @property
     def has_user_macros(self) -> bool:
-        """Whether its values hold macros of the user."""
+        """Whether the pack values contain user-defined macros."""
         return self._get("has_user_macros")
 
     @property
     def in_use_clusters(self) -> list[palette.Reference]:
-        """The clusters that use it."""
+        """The clusters that use the cluster profile."""
         return self._get("in_use_clusters")
 
     @property
     def in_use_cluster_uids(self) -> list[str]:
-        """The uids of the clusters that use it."""
+        """The UIDs of the clusters that use the profile."""
         return self._get("in_use_cluster_uids")
 
     @property
     def fips(self) -> palette.ClusterFips | None:
-        """Whether it follows FIPS."""
+        """The FIPS compliance of the cluster profile."""
         return self._get("fips")
 
     @property
     def in_use_cluster_templates(self) -> list[palette.Reference]:
-        """The cluster templates that use it."""
+        """The cluster templates that use the cluster profile."""
         return self._get("in_use_cluster_templates")
 
     @property
     def pack(self) -> ProfilePacks | None:
-        """How its packs are."""
+        """The number of deleted, deprecated and disabled packs in the profile."""
         return self._get("pack")
 
 
 class ClusterProfileSummary(Model):
-    """A profile in a list. Mirrors `v1ClusterProfileSummary`."""
+    """A summary of a profile, as returned by list calls. Mirrors `v1ClusterProfileSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The cluster profile's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterProfileSpec:
-        """What it consists of."""
+        """The specification of the cluster profile."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterProfileStatus:
-        """Where it is in use."""
+        """The profile's status, including the clusters that use it."""
         return self._get("status")
 
     @other_name
@@ -224,33 +224,33 @@ class ClusterProfileSummary(Model):
 
 
 class ClusterProfileTemplate(Model):
-    """The packs of a profile. Mirrors `v1ClusterProfileTemplate`."""
+    """The content of a cluster profile: its type and its packs. Mirrors `v1ClusterProfileTemplate`."""
 
     __slots__ = ()
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the profile."""
         return self._get("uid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the profile."""
         return self._get("name")
 
     @property
     def cloud_type(self) -> str:
-        """The cloud, e.g. `maas` or `all`."""
+        """The cloud type, such as `maas` or `all`."""
         return self._get("cloud_type")
 
     @property
     def kind(self) -> ProfileType | None:
-        """What it is for."""
+        """The profile type, such as `cluster`, `infra` or `add-on`."""
         return self._get("kind")
 
     @property
     def packs(self) -> list[palette.Pack]:
-        """The packs, from the lowest layer upwards."""
+        """The packs in the profile, ordered from the lowest layer to the highest."""
         return self._get("packs")
 
     @property
@@ -260,22 +260,22 @@ class ClusterProfileTemplate(Model):
 
     @property
     def version(self) -> int:
-        """Counts the changes."""
+        """A revision counter that increases when the profile changes."""
         return self._get("version")
 
     @property
     def related_object(self) -> palette.Reference | None:
-        """What the copy belongs to."""
+        """The resource that this copy of the profile belongs to."""
         return self._get("related_object")
 
     @property
     def pack_server_refs(self) -> list[palette.Reference]:
-        """The registries of its packs."""
+        """The registries that provide the profile's packs."""
         return self._get("pack_server_refs")
 
     @property
     def pack_server_secret(self) -> str | None:
-        """What opens the registries."""
+        """The secret for accessing the pack registries."""
         return self._get("pack_server_secret")
 
     @other_name
@@ -285,55 +285,55 @@ class ClusterProfileTemplate(Model):
 
 
 class ClusterProfileVersion(Model):
-    """A version of a profile and its uid. Mirrors `v1ClusterProfileVersion`."""
+    """The version number and UID of one profile version. Mirrors `v1ClusterProfileVersion`."""
 
     __slots__ = ()
 
     @property
     def uid(self) -> str:
-        """The uid of the profile in that version."""
+        """The UID of this version of the profile."""
         return self._get("uid")
 
     @property
     def version(self) -> str:
-        """The version."""
+        """The profile version, such as `1.2.0`."""
         return self._get("version")
 
 
 class DeletionFailure(Model):
-    """Something that was not deleted. Mirrors `v1BulkDeleteFailure`."""
+    """A resource that a bulk deletion could not delete. Mirrors `v1BulkDeleteFailure`."""
 
     __slots__ = ()
 
     @property
     def message(self) -> str:
-        """Why not."""
+        """The reason why the resource was not deleted."""
         return self._get("message")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the resource."""
         return self._get("name")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the resource."""
         return self._get("uid")
 
 
 class Manifest(Model):
-    """A manifest of a pack. Mirrors `v1ManifestEntity`."""
+    """A Kubernetes manifest that is attached to a pack. Mirrors `v1ManifestEntity`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The manifest's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ManifestSpec:
-        """What it consists of."""
+        """The specification of the manifest."""
         return self._get("spec")
 
     @other_name
@@ -354,55 +354,55 @@ class ManifestContent(Model):
 
     @property
     def content(self) -> str:
-        """The content, in YAML."""
+        """The manifest content, as YAML."""
         return self._get("content")
 
     @property
     def digest(self) -> str:
-        """The digest."""
+        """The digest of the manifest content."""
         return self._get("digest")
 
 
 class ManifestSpec(Model):
-    """What a manifest holds. Mirrors `v1ManifestSpec`."""
+    """The draft and published content of a manifest. Mirrors `v1ManifestSpec`."""
 
     __slots__ = ()
 
     @property
     def draft(self) -> ManifestContent | None:
-        """What is being edited."""
+        """The unpublished draft."""
         return self._get("draft")
 
     @property
     def published(self) -> ManifestContent | None:
-        """What clusters get."""
+        """The published content, which clusters use."""
         return self._get("published")
 
 
 class NewManifestOptions(TypedDict):
-    """A manifest of a new pack. Mirrors `v1ManifestInputEntity`."""
+    """A Kubernetes manifest to attach to a new pack. Mirrors `v1ManifestInputEntity`."""
 
     content: str
-    """The content, in YAML."""
+    """The manifest content, as YAML."""
     name: str
-    """The name."""
+    """The name of the manifest."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ProfileName(Model):
-    """The name of a profile in one version. Mirrors `v1ClusterProfileMetadata`."""
+    """The name, UID and version of a cluster profile. Mirrors `v1ClusterProfileMetadata`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Reference:
-        """Name and uid."""
+        """The profile's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ProfileNameSpec:
-        """Which version, and for which cloud."""
+        """The version and cloud type of the profile."""
         return self._get("spec")
 
     @other_name
@@ -417,95 +417,95 @@ class ProfileName(Model):
 
 
 class ProfileNameSpec(Model):
-    """Which version of a profile, and for which cloud. Mirrors `v1ClusterProfileMetadata.spec`."""
+    """The version and cloud type of a profile. Mirrors `v1ClusterProfileMetadata.spec`."""
 
     __slots__ = ()
 
     @property
     def cloud_type(self) -> str:
-        """The cloud, e.g. `maas` or `all`."""
+        """The cloud type, such as `maas` or `all`."""
         return self._get("cloud_type")
 
     @property
     def version(self) -> str:
-        """The version."""
+        """The version of the profile."""
         return self._get("version")
 
 
 class ProfileOptions(TypedDict):
-    """A profile on a cluster, with the cluster's own values. Mirrors `v1SpectroClusterProfileEntity`."""
+    """A profile to attach to a cluster, with cluster-specific values. Mirrors `v1SpectroClusterProfileEntity`."""
 
     uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile
-    """The profile's uid."""
+    """The UID of the profile."""
     replaces: NotRequired[str]
-    """The uid of the attached profile that this one replaces: its former version. Without it an update adds the
-    profile a second time.
+    """The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
+    second time.
     """
     packs: NotRequired[Sequence[palette.PackOptions | Mapping[str, Any]]]
-    """Packs whose values differ from the profile's."""
+    """The packs whose values override the profile's."""
     variables: NotRequired[Sequence[Variable | Mapping[str, Any]]]
-    """The profile's variables."""
+    """The values for the profile's variables."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ProfilePackOptions(TypedDict):
-    """A pack of a new profile. Either its uid says which one, or registry, name and tag do. Mirrors `v1PackManifestEntity`."""
+    """A pack in a new profile. Identify it either by UID or by registry, name and tag. Mirrors `v1PackManifestEntity`."""
 
     layer: NotRequired[str]
-    """The layer that it fills."""
+    """The profile layer that the pack provides, such as `os`, `k8s` or `cni`."""
     manifests: NotRequired[Sequence[NewManifestOptions | Mapping[str, Any]]]
-    """The manifests."""
+    """The Kubernetes manifests attached to the pack."""
     name: str
-    """The name, e.g. `kubernetes`."""
+    """The name of the pack, such as `kubernetes`."""
     registry_uid: NotRequired[str]
-    """The registry's uid."""
+    """The UID of the registry."""
     tag: NotRequired[str]
-    """The version's tag, which may move, e.g. `1.30.x`."""
+    """The version tag, such as `1.30.x`. A tag can point to newer versions over time."""
     kind: NotRequired[palette.PackType]
-    """Where it comes from."""
+    """The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact."""
     pack_uid: NotRequired[str]
-    """The uid in its registry."""
+    """The UID of the pack in its registry."""
     values: NotRequired[str]
-    """The values, in YAML. By default those of the registry."""
+    """The pack's values, as YAML. Default: the values from the registry."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ProfilePacks(Model):
-    """How many packs of a profile are past their time. Mirrors `v1ClusterProfilePackSummary`."""
+    """The number of deleted, deprecated and disabled packs in a profile. Mirrors `v1ClusterProfilePackSummary`."""
 
     __slots__ = ()
 
     @property
     def deleted(self) -> float:
-        """Packs that were deleted from their registry."""
+        """The number of packs that were deleted from their registry."""
         return self._get("deleted")
 
     @property
     def deprecated(self) -> float:
-        """Packs that are deprecated."""
+        """The number of deprecated packs."""
         return self._get("deprecated")
 
     @property
     def disabled(self) -> float:
-        """Packs that are disabled."""
+        """The number of disabled packs."""
         return self._get("disabled")
 
 
 class Variable(TypedDict):
-    """A variable of a profile. Mirrors `v1SpectroClusterVariable`."""
+    """The value of a profile variable on a cluster. Mirrors `v1SpectroClusterVariable`."""
 
     name: str
-    """The name."""
+    """The name of the variable."""
     value: NotRequired[str]
-    """The value on this cluster."""
+    """The value of the variable on this cluster."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ClusterProfileHandle(Handle):
-    """One cluster profile, by its uid."""
+    """Operates on one cluster profile, identified by UID or as `name@version`."""
 
     __slots__ = ()
 
@@ -513,17 +513,17 @@ class ClusterProfileHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `ClusterProfile`."""
+        """The identifier of the `ClusterProfile`."""
         return self._keys["uid"]
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> ClusterProfile:
-        """The profile with its packs.
+        """Gets the profile, including its packs.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}`.
+        Calls `GET /v1/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -532,12 +532,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def summary(self, *, timeout: float | timedelta | None = None) -> ClusterProfileSummary:
-        """The profile as lists show it.
+        """Gets a summary of the profile.
 
-        Mirrors `GET /v1/dashboard/clusterprofiles/{uid}`.
+        Calls `GET /v1/dashboard/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -557,19 +557,20 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profile's packs and version; see `ClusterProfileHandle.publish`.
+        """Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available
+        to clusters.
 
-        Mirrors `PUT /v1/clusterprofiles/{uid}`.
+        Calls `PUT /v1/clusterprofiles/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            packs: The packs, from the lowest layer upwards.
-            kind: What it is for.
-            version: The version, e.g. `1.2.0`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster profile.
+            annotations: The annotations of the cluster profile. The `description` annotation holds its description.
+            labels: The labels of the cluster profile. The Palette console shows them as tags.
+            packs: The packs in the profile, ordered from the lowest layer to the highest.
+            kind: The profile type, such as `cluster`, `infra` or `add-on`.
+            version: The version of the cluster profile, such as `1.2.0`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -596,17 +597,17 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces name, labels, annotations and version.
+        """Replaces the profile's name, labels, annotations and version.
 
-        Mirrors `PATCH /v1/clusterprofiles/{uid}/metadata`.
+        Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            version: The version, e.g. `1.2.0`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the profile.
+            annotations: The annotations of the profile. The `description` annotation holds its description.
+            labels: The labels of the profile. The Palette console shows them as tags.
+            version: The version of the profile, such as `1.2.0`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -622,12 +623,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def publish(self, *, timeout: float | timedelta | None = None) -> None:
-        """Publishes the draft: clusters that use the profile are notified of an update.
+        """Publishes the profile's draft. Clusters that use the profile get an update notification.
 
-        Mirrors `PATCH /v1/clusterprofiles/{uid}/publish`.
+        Calls `PATCH /v1/clusterprofiles/{uid}/publish`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -638,13 +639,13 @@ class ClusterProfileHandle(Handle):
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
         """Deletes the profile.
 
-        Mirrors `DELETE /v1/clusterprofiles/{uid}`.
+        Calls `DELETE /v1/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while clusters use it, and as any call.
+            `StateConflictError` if clusters still use the profile.
         """
         self._client.invoke("ClusterProfileHandle.delete", {"uid": self.uid}, timeout)
 
@@ -659,17 +660,17 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Makes a copy and returns its uid.
+        """Clones the profile and returns the UID of the copy.
 
-        Mirrors `POST /v1/clusterprofiles/{uid}/clone`.
+        Calls `POST /v1/clusterprofiles/{uid}/clone`.
 
         Args:
-            name: The name.
-            scope: Whom it is to belong to. By default a project.
-            project_uid: The project that gets it. By default the one of the call.
-            version: The version. By default that of the original.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the new profile.
+            scope: The scope that owns the new profile. Default: project.
+            project_uid: The UID of the project to clone the profile into. Default: the client's project.
+            version: The version of the new profile. Default: the version of the original.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -685,12 +686,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def export(self, format: FileFormat | None = None, *, timeout: float | timedelta | None = None) -> bytes:
-        """The profile as a file, for `ClusterProfiles.import_file`. The server allows one in ten seconds.
+        """Exports the profile as a file for `ClusterProfiles.import_file`. Palette allows one export every 10 seconds.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/export`.
+        Calls `GET /v1/clusterprofiles/{uid}/export`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -699,12 +700,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def download(self, *, timeout: float | timedelta | None = None) -> bytes:
-        """The profile as an archive (`tar.gz`) of its packs. The server allows one in ten seconds.
+        """Downloads the profile's packs as a `tar.gz` archive. Palette allows one download every 10 seconds.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/spc/download`.
+        Calls `GET /v1/clusterprofiles/{uid}/spc/download`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -713,12 +714,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def packs(self, *, timeout: float | timedelta | None = None) -> List[palette.AttachedPack]:
-        """The packs with their values.
+        """Lists the profile's packs and their values.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/packs`.
+        Calls `GET /v1/clusterprofiles/{uid}/packs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -740,21 +741,21 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a pack to the draft and returns its uid.
+        """Adds a pack to the draft and returns its UID.
 
-        Mirrors `POST /v1/clusterprofiles/{uid}/packs`.
+        Calls `POST /v1/clusterprofiles/{uid}/packs`.
 
         Args:
-            name: The name, e.g. `kubernetes`.
-            layer: The layer that it fills.
-            manifests: The manifests.
-            registry_uid: The registry's uid.
-            tag: The version's tag, which may move, e.g. `1.30.x`.
-            kind: Where it comes from.
-            pack_uid: The uid in its registry.
-            values: The values, in YAML. By default those of the registry.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the pack, such as `kubernetes`.
+            layer: The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
+            manifests: The Kubernetes manifests attached to the pack.
+            registry_uid: The UID of the registry.
+            tag: The version tag, such as `1.30.x`. A tag can point to newer versions over time.
+            kind: The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
+            pack_uid: The UID of the pack in its registry.
+            values: The pack's values, as YAML. Default: the values from the registry.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -776,10 +777,10 @@ class ClusterProfileHandle(Handle):
     def remove_pack(self, pack: str, *, timeout: float | timedelta | None = None) -> None:
         """Removes a pack from the draft.
 
-        Mirrors `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
+        Calls `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -788,12 +789,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def manifests(self, pack: str, *, timeout: float | timedelta | None = None) -> List[Manifest]:
-        """The manifests of a pack.
+        """Lists the manifests that are attached to a pack.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
+        Calls `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -802,12 +803,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def variables(self, *, timeout: float | timedelta | None = None) -> list[palette.ProfileVariable]:
-        """The profile's variables.
+        """Lists the profile's variables.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/variables`.
+        Calls `GET /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -822,14 +823,14 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the profile's only variables.
+        """Replaces all of the profile's variables.
 
-        Mirrors `PUT /v1/clusterprofiles/{uid}/variables`.
+        Calls `PUT /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            variables: The variables.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            variables: The variables of the profile.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -848,14 +849,14 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds variables, or changes those that are there.
+        """Updates the profile's variables. Variables that do not exist yet are added.
 
-        Mirrors `PATCH /v1/clusterprofiles/{uid}/variables`.
+        Calls `PATCH /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            variables: The variables.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            variables: The variables of the profile.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -868,12 +869,12 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def remove_variables(self, names: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Removes variables by their names.
+        """Removes variables from the profile by name.
 
-        Mirrors `DELETE /v1/clusterprofiles/{uid}/variables`.
+        Calls `DELETE /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -882,7 +883,7 @@ class ClusterProfileHandle(Handle):
 
 
 class AsyncClusterProfileHandle(Handle):
-    """One cluster profile, by its uid."""
+    """Operates on one cluster profile, identified by UID or as `name@version`."""
 
     __slots__ = ()
 
@@ -890,17 +891,17 @@ class AsyncClusterProfileHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `ClusterProfile`."""
+        """The identifier of the `ClusterProfile`."""
         return self._keys["uid"]
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> ClusterProfile:
-        """The profile with its packs.
+        """Gets the profile, including its packs.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}`.
+        Calls `GET /v1/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -909,12 +910,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def summary(self, *, timeout: float | timedelta | None = None) -> ClusterProfileSummary:
-        """The profile as lists show it.
+        """Gets a summary of the profile.
 
-        Mirrors `GET /v1/dashboard/clusterprofiles/{uid}`.
+        Calls `GET /v1/dashboard/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -934,19 +935,20 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profile's packs and version; see `ClusterProfileHandle.publish`.
+        """Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available
+        to clusters.
 
-        Mirrors `PUT /v1/clusterprofiles/{uid}`.
+        Calls `PUT /v1/clusterprofiles/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            packs: The packs, from the lowest layer upwards.
-            kind: What it is for.
-            version: The version, e.g. `1.2.0`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster profile.
+            annotations: The annotations of the cluster profile. The `description` annotation holds its description.
+            labels: The labels of the cluster profile. The Palette console shows them as tags.
+            packs: The packs in the profile, ordered from the lowest layer to the highest.
+            kind: The profile type, such as `cluster`, `infra` or `add-on`.
+            version: The version of the cluster profile, such as `1.2.0`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -973,17 +975,17 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces name, labels, annotations and version.
+        """Replaces the profile's name, labels, annotations and version.
 
-        Mirrors `PATCH /v1/clusterprofiles/{uid}/metadata`.
+        Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            version: The version, e.g. `1.2.0`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the profile.
+            annotations: The annotations of the profile. The `description` annotation holds its description.
+            labels: The labels of the profile. The Palette console shows them as tags.
+            version: The version of the profile, such as `1.2.0`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -999,12 +1001,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def publish(self, *, timeout: float | timedelta | None = None) -> None:
-        """Publishes the draft: clusters that use the profile are notified of an update.
+        """Publishes the profile's draft. Clusters that use the profile get an update notification.
 
-        Mirrors `PATCH /v1/clusterprofiles/{uid}/publish`.
+        Calls `PATCH /v1/clusterprofiles/{uid}/publish`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1015,13 +1017,13 @@ class AsyncClusterProfileHandle(Handle):
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
         """Deletes the profile.
 
-        Mirrors `DELETE /v1/clusterprofiles/{uid}`.
+        Calls `DELETE /v1/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while clusters use it, and as any call.
+            `StateConflictError` if clusters still use the profile.
         """
         await self._client.invoke("ClusterProfileHandle.delete", {"uid": self.uid}, timeout)
 
@@ -1036,17 +1038,17 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Makes a copy and returns its uid.
+        """Clones the profile and returns the UID of the copy.
 
-        Mirrors `POST /v1/clusterprofiles/{uid}/clone`.
+        Calls `POST /v1/clusterprofiles/{uid}/clone`.
 
         Args:
-            name: The name.
-            scope: Whom it is to belong to. By default a project.
-            project_uid: The project that gets it. By default the one of the call.
-            version: The version. By default that of the original.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the new profile.
+            scope: The scope that owns the new profile. Default: project.
+            project_uid: The UID of the project to clone the profile into. Default: the client's project.
+            version: The version of the new profile. Default: the version of the original.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1062,12 +1064,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def export(self, format: FileFormat | None = None, *, timeout: float | timedelta | None = None) -> bytes:
-        """The profile as a file, for `ClusterProfiles.import_file`. The server allows one in ten seconds.
+        """Exports the profile as a file for `ClusterProfiles.import_file`. Palette allows one export every 10 seconds.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/export`.
+        Calls `GET /v1/clusterprofiles/{uid}/export`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1076,12 +1078,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def download(self, *, timeout: float | timedelta | None = None) -> bytes:
-        """The profile as an archive (`tar.gz`) of its packs. The server allows one in ten seconds.
+        """Downloads the profile's packs as a `tar.gz` archive. Palette allows one download every 10 seconds.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/spc/download`.
+        Calls `GET /v1/clusterprofiles/{uid}/spc/download`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1090,12 +1092,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def packs(self, *, timeout: float | timedelta | None = None) -> List[palette.AttachedPack]:
-        """The packs with their values.
+        """Lists the profile's packs and their values.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/packs`.
+        Calls `GET /v1/clusterprofiles/{uid}/packs`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1117,21 +1119,21 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a pack to the draft and returns its uid.
+        """Adds a pack to the draft and returns its UID.
 
-        Mirrors `POST /v1/clusterprofiles/{uid}/packs`.
+        Calls `POST /v1/clusterprofiles/{uid}/packs`.
 
         Args:
-            name: The name, e.g. `kubernetes`.
-            layer: The layer that it fills.
-            manifests: The manifests.
-            registry_uid: The registry's uid.
-            tag: The version's tag, which may move, e.g. `1.30.x`.
-            kind: Where it comes from.
-            pack_uid: The uid in its registry.
-            values: The values, in YAML. By default those of the registry.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the pack, such as `kubernetes`.
+            layer: The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
+            manifests: The Kubernetes manifests attached to the pack.
+            registry_uid: The UID of the registry.
+            tag: The version tag, such as `1.30.x`. A tag can point to newer versions over time.
+            kind: The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
+            pack_uid: The UID of the pack in its registry.
+            values: The pack's values, as YAML. Default: the values from the registry.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1153,10 +1155,10 @@ class AsyncClusterProfileHandle(Handle):
     async def remove_pack(self, pack: str, *, timeout: float | timedelta | None = None) -> None:
         """Removes a pack from the draft.
 
-        Mirrors `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
+        Calls `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1165,12 +1167,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def manifests(self, pack: str, *, timeout: float | timedelta | None = None) -> List[Manifest]:
-        """The manifests of a pack.
+        """Lists the manifests that are attached to a pack.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
+        Calls `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1179,12 +1181,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def variables(self, *, timeout: float | timedelta | None = None) -> list[palette.ProfileVariable]:
-        """The profile's variables.
+        """Lists the profile's variables.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}/variables`.
+        Calls `GET /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -1199,14 +1201,14 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the profile's only variables.
+        """Replaces all of the profile's variables.
 
-        Mirrors `PUT /v1/clusterprofiles/{uid}/variables`.
+        Calls `PUT /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            variables: The variables.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            variables: The variables of the profile.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -1225,14 +1227,14 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds variables, or changes those that are there.
+        """Updates the profile's variables. Variables that do not exist yet are added.
 
-        Mirrors `PATCH /v1/clusterprofiles/{uid}/variables`.
+        Calls `PATCH /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            variables: The variables.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            variables: The variables of the profile.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -1245,12 +1247,12 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def remove_variables(self, names: str | Sequence[str], *, timeout: float | timedelta | None = None) -> None:
-        """Removes variables by their names.
+        """Removes variables from the profile by name.
 
-        Mirrors `DELETE /v1/clusterprofiles/{uid}/variables`.
+        Calls `DELETE /v1/clusterprofiles/{uid}/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such profile variable.
@@ -1259,7 +1261,7 @@ class AsyncClusterProfileHandle(Handle):
 
 
 class ClusterProfiles(Calls):
-    """Cluster profiles."""
+    """Lists, creates, imports and deletes cluster profiles."""
 
     __slots__ = ()
 
@@ -1276,19 +1278,19 @@ class ClusterProfiles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[ClusterProfileSummary]:
-        """The profiles, page by page.
+        """Lists the profiles that match the filter, one page at a time.
 
-        Mirrors `POST /v1/dashboard/clusterprofiles`.
+        Calls `POST /v1/dashboard/clusterprofiles`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            version: Exactly this version.
-            clouds: The clouds, e.g. `maas`.
-            kinds: What they are for.
-            tags: With one of these tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            version: Only profiles with exactly this version.
+            clouds: Only results for these cloud types, such as `maas`.
+            kinds: Only profiles of these types.
+            tags: Only results that have one of these tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "ClusterProfiles.list", {
             "name": name,
@@ -1307,12 +1309,12 @@ class ClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterProfile:
-        """One profile with its packs, by its uid or its name with its version: `infra@1.0.0`.
+        """Gets a profile and its packs by UID, or by name and version such as `infra@1.0.0`.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}`.
+        Calls `GET /v1/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1321,23 +1323,23 @@ class ClusterProfiles(Calls):
 
     @checked
     def names(self, *, timeout: float | timedelta | None = None) -> List[ProfileName]:
-        """The names and versions of all profiles, which is all that a look-up needs.
+        """Lists only the names, UIDs and versions of all profiles.
 
-        Mirrors `GET /v1/dashboard/clusterprofiles/metadata`.
+        Calls `GET /v1/dashboard/clusterprofiles/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterProfiles.names", {}, timeout)
 
     @checked
     def validate_name(self, name: str, version: str | None = None, *, timeout: float | timedelta | None = None) -> None:
-        """Asks whether a new profile may have this name and version.
+        """Checks whether a name and version are available for a new profile.
 
-        Mirrors `GET /v1/clusterprofiles/validate/name`.
+        Calls `GET /v1/clusterprofiles/validate/name`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("ClusterProfiles.validate_name", {"name": name, "version": version}, timeout)
 
@@ -1357,22 +1359,22 @@ class ClusterProfiles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a profile and returns its uid. Clusters can have it once it is published.
+        """Creates a profile and returns its UID. Clusters can use the profile after it is published.
 
-        Mirrors `POST /v1/clusterprofiles`.
+        Calls `POST /v1/clusterprofiles`.
 
         Args:
-            name: The name; unique together with the version.
-            cloud_type: The cloud, e.g. `maas`, or `all`.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            packs: The packs, from the lowest layer upwards.
-            kind: What it is for. By default a whole cluster.
-            variables: The variables.
-            version: The version, e.g. `1.2.0`. By default `1.0.0`.
-            publish: Whether clusters can have it at once.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the profile. The combination of name and version must be unique.
+            cloud_type: The cloud type, such as `maas` or `all`.
+            annotations: The annotations of the cluster profile. The `description` annotation holds its description.
+            labels: The labels of the cluster profile. The Palette console shows them as tags.
+            packs: The packs in the profile, ordered from the lowest layer to the highest.
+            kind: The profile type. Default: a full cluster profile.
+            variables: The variables of the profile.
+            version: The profile version, such as `1.2.0`. Default: `1.0.0`.
+            publish: Whether to publish the profile immediately so that clusters can use it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterProfiles.create", {
             "annotations": annotations,
@@ -1396,12 +1398,12 @@ class ClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a profile of what `ClusterProfileHandle.export` wrote, and returns its uid.
+        """Imports a profile from a file and returns its UID. Use `ClusterProfileHandle.export` to create the file.
 
-        Mirrors `POST /v1/clusterprofiles/import/file`.
+        Calls `POST /v1/clusterprofiles/import/file`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterProfiles.import_file", {
             "file": file,
@@ -1411,12 +1413,12 @@ class ClusterProfiles(Calls):
 
     @checked
     def validate_import(self, profile: Any, *, timeout: float | timedelta | None = None) -> Any:
-        """Checks the content of an exported file and answers it as it would be imported.
+        """Validates an exported profile and returns it as it would be imported.
 
-        Mirrors `POST /v1/clusterprofiles/import/validate`.
+        Calls `POST /v1/clusterprofiles/import/validate`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterProfiles.validate_import", {"profile": profile}, timeout)
 
@@ -1427,12 +1429,12 @@ class ClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> BulkDeletion:
-        """Deletes several profiles. Those that clusters use stay, and are named.
+        """Deletes several profiles. Profiles that clusters still use are kept and listed in the result.
 
-        Mirrors `DELETE /v1/clusterprofiles/bulk`.
+        Calls `DELETE /v1/clusterprofiles/bulk`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterProfiles.delete_many", {"uids": uids}, timeout)
 
@@ -1444,22 +1446,23 @@ class ClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterProfile:
-        """The profile with exactly this name and, if given, this version; without one, any version of it.
+        """Finds a profile by exact name and, optionally, version. Without a version, returns any version of the
+        profile.
 
-        A list shows one version of a profile and names the others, so that the version's own uid is taken from
-        there.
+        A list entry shows one version and references the others, so this call resolves the UID of the requested
+        version.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a cluster profile with this name.
         """
         return self._client.invoke("ClusterProfiles.find", {"name": name, "version": version}, timeout)
 
 
 class AsyncClusterProfiles(Calls):
-    """Cluster profiles."""
+    """Lists, creates, imports and deletes cluster profiles."""
 
     __slots__ = ()
 
@@ -1476,19 +1479,19 @@ class AsyncClusterProfiles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[ClusterProfileSummary]:
-        """The profiles, page by page.
+        """Lists the profiles that match the filter, one page at a time.
 
-        Mirrors `POST /v1/dashboard/clusterprofiles`.
+        Calls `POST /v1/dashboard/clusterprofiles`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            version: Exactly this version.
-            clouds: The clouds, e.g. `maas`.
-            kinds: What they are for.
-            tags: With one of these tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            version: Only profiles with exactly this version.
+            clouds: Only results for these cloud types, such as `maas`.
+            kinds: Only profiles of these types.
+            tags: Only results that have one of these tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "ClusterProfiles.list", {
             "name": name,
@@ -1507,12 +1510,12 @@ class AsyncClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterProfile:
-        """One profile with its packs, by its uid or its name with its version: `infra@1.0.0`.
+        """Gets a profile and its packs by UID, or by name and version such as `infra@1.0.0`.
 
-        Mirrors `GET /v1/clusterprofiles/{uid}`.
+        Calls `GET /v1/clusterprofiles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster profile.
@@ -1521,12 +1524,12 @@ class AsyncClusterProfiles(Calls):
 
     @checked
     async def names(self, *, timeout: float | timedelta | None = None) -> List[ProfileName]:
-        """The names and versions of all profiles, which is all that a look-up needs.
+        """Lists only the names, UIDs and versions of all profiles.
 
-        Mirrors `GET /v1/dashboard/clusterprofiles/metadata`.
+        Calls `GET /v1/dashboard/clusterprofiles/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterProfiles.names", {}, timeout)
 
@@ -1538,12 +1541,12 @@ class AsyncClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Asks whether a new profile may have this name and version.
+        """Checks whether a name and version are available for a new profile.
 
-        Mirrors `GET /v1/clusterprofiles/validate/name`.
+        Calls `GET /v1/clusterprofiles/validate/name`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("ClusterProfiles.validate_name", {"name": name, "version": version}, timeout)
 
@@ -1563,22 +1566,22 @@ class AsyncClusterProfiles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a profile and returns its uid. Clusters can have it once it is published.
+        """Creates a profile and returns its UID. Clusters can use the profile after it is published.
 
-        Mirrors `POST /v1/clusterprofiles`.
+        Calls `POST /v1/clusterprofiles`.
 
         Args:
-            name: The name; unique together with the version.
-            cloud_type: The cloud, e.g. `maas`, or `all`.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            packs: The packs, from the lowest layer upwards.
-            kind: What it is for. By default a whole cluster.
-            variables: The variables.
-            version: The version, e.g. `1.2.0`. By default `1.0.0`.
-            publish: Whether clusters can have it at once.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the profile. The combination of name and version must be unique.
+            cloud_type: The cloud type, such as `maas` or `all`.
+            annotations: The annotations of the cluster profile. The `description` annotation holds its description.
+            labels: The labels of the cluster profile. The Palette console shows them as tags.
+            packs: The packs in the profile, ordered from the lowest layer to the highest.
+            kind: The profile type. Default: a full cluster profile.
+            variables: The variables of the profile.
+            version: The profile version, such as `1.2.0`. Default: `1.0.0`.
+            publish: Whether to publish the profile immediately so that clusters can use it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterProfiles.create", {
             "annotations": annotations,
@@ -1602,12 +1605,12 @@ class AsyncClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a profile of what `ClusterProfileHandle.export` wrote, and returns its uid.
+        """Imports a profile from a file and returns its UID. Use `ClusterProfileHandle.export` to create the file.
 
-        Mirrors `POST /v1/clusterprofiles/import/file`.
+        Calls `POST /v1/clusterprofiles/import/file`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterProfiles.import_file", {
             "file": file,
@@ -1617,12 +1620,12 @@ class AsyncClusterProfiles(Calls):
 
     @checked
     async def validate_import(self, profile: Any, *, timeout: float | timedelta | None = None) -> Any:
-        """Checks the content of an exported file and answers it as it would be imported.
+        """Validates an exported profile and returns it as it would be imported.
 
-        Mirrors `POST /v1/clusterprofiles/import/validate`.
+        Calls `POST /v1/clusterprofiles/import/validate`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterProfiles.validate_import", {"profile": profile}, timeout)
 
@@ -1633,12 +1636,12 @@ class AsyncClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> BulkDeletion:
-        """Deletes several profiles. Those that clusters use stay, and are named.
+        """Deletes several profiles. Profiles that clusters still use are kept and listed in the result.
 
-        Mirrors `DELETE /v1/clusterprofiles/bulk`.
+        Calls `DELETE /v1/clusterprofiles/bulk`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterProfiles.delete_many", {"uids": uids}, timeout)
 
@@ -1650,15 +1653,16 @@ class AsyncClusterProfiles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterProfile:
-        """The profile with exactly this name and, if given, this version; without one, any version of it.
+        """Finds a profile by exact name and, optionally, version. Without a version, returns any version of the
+        profile.
 
-        A list shows one version of a profile and names the others, so that the version's own uid is taken from
-        there.
+        A list entry shows one version and references the others, so this call resolves the UID of the requested
+        version.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a cluster profile with this name.
         """
         return await self._client.invoke("ClusterProfiles.find", {"name": name, "version": version}, timeout)

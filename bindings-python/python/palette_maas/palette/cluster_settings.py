@@ -12,109 +12,110 @@ from .._typing import NotRequired, TypedDict
 
 
 ComponentUpgrades = Literal["lock", "unlock"]
-"""Whether Palette's own components on a cluster are updated by themselves. Mirrors `v1ClusterUpgradeSettingsEntity.spectroComponents`.
+"""Whether Palette's own components on a cluster are upgraded automatically. Mirrors
+`v1ClusterUpgradeSettingsEntity.spectroComponents`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `lock`: They stay as they are.
-* `unlock`: They are updated.
+* `lock`: Automatic upgrades are paused.
+* `unlock`: Automatic upgrades are enabled.
 """
 
 
 class ClusterConfig(Model):
-    """How a cluster is managed. Mirrors `v1ClusterConfig`."""
+    """The management settings of a cluster, such as OS patching, time zone and role bindings. Mirrors `v1ClusterConfig`."""
 
     __slots__ = ()
 
     @property
     def meta_attribute(self) -> str:
-        """A free text about the cluster."""
+        """Free-form text to store with the cluster."""
         return self._get("meta_attribute")
 
     @property
     def rbacs(self) -> list[palette.Reference]:
-        """Its role bindings."""
+        """References to the cluster's role bindings."""
         return self._get("rbacs")
 
     @property
     def resources(self) -> ClusterResources | None:
-        """Its namespaces and role bindings."""
+        """References to the cluster's namespaces and role bindings."""
         return self._get("resources")
 
     @property
     def control_plane_health_check_timeout(self) -> str:
-        """How long a control-plane node may be unready before it is replaced, e.g. `10m`."""
+        """How long a control plane node can be `NotReady` before it is replaced, such as `10m`."""
         return self._get("control_plane_health_check_timeout")
 
     @property
     def host_cluster(self) -> HostClusterConfig | None:
-        """Whether virtual clusters may run on it."""
+        """The settings for hosting virtual clusters on this cluster."""
         return self._get("host_cluster")
 
     @property
     def hybrid(self) -> HybridConfig | None:
-        """Whether nodes of other clusters are lent to it."""
+        """The settings for hybrid node pools, whose nodes are provided by other clusters."""
         return self._get("hybrid")
 
     @property
     def hyper_shift(self) -> HyperShift | None:
-        """OpenShift or HyperShift."""
+        """The OpenShift or HyperShift settings."""
         return self._get("hyper_shift")
 
     @property
     def lifecycle(self) -> LifecycleConfig | None:
-        """Whether Palette leaves it alone."""
+        """Shows whether Palette's management of the cluster is paused."""
         return self._get("lifecycle")
 
     @property
     def machine_health(self) -> MachineHealthConfig | None:
-        """When a node counts as failed."""
+        """The machine health check settings, which decide when a node is unhealthy."""
         return self._get("machine_health")
 
     @property
     def machine_management(self) -> MachineManagement | None:
-        """How its machines are kept up to date."""
+        """The OS patching settings for the cluster's machines."""
         return self._get("machine_management")
 
     @property
     def timezone(self) -> str:
-        """The time zone, e.g. `Europe/Berlin`."""
+        """The time zone, such as `Europe/Berlin`."""
         return self._get("timezone")
 
     @property
     def update_worker_pools_in_parallel(self) -> bool:
-        """Whether worker pools are updated at the same time."""
+        """Whether worker pools are updated in parallel."""
         return self._get("update_worker_pools_in_parallel")
 
 
 class ClusterLocation(Model):
-    """Where a cluster stands. Mirrors `v1ClusterLocation`."""
+    """The geographic location of a cluster. Mirrors `v1ClusterLocation`."""
 
     __slots__ = ()
 
     @property
     def country_code(self) -> str:
-        """The country's code."""
+        """The country code."""
         return self._get("country_code")
 
     @property
     def country_name(self) -> str:
-        """The country's name."""
+        """The country name."""
         return self._get("country_name")
 
     @property
     def coordinates(self) -> Coordinates | None:
-        """The coordinates."""
+        """The latitude and longitude."""
         return self._get("coordinates")
 
     @property
     def region_code(self) -> str:
-        """The region's code."""
+        """The region code."""
         return self._get("region_code")
 
     @property
     def region_name(self) -> str:
-        """The region's name."""
+        """The region name."""
         return self._get("region_name")
 
 
@@ -125,46 +126,48 @@ class ClusterResources(Model):
 
     @property
     def namespaces(self) -> list[palette.Reference]:
-        """The namespaces."""
+        """References to the cluster's namespaces."""
         return self._get("namespaces")
 
     @property
     def rbacs(self) -> list[palette.Reference]:
-        """The role bindings."""
+        """References to the cluster's role bindings."""
         return self._get("rbacs")
 
 
 class ClusterSettings(TypedDict):
-    """How a cluster is managed. Mirrors `v1ClusterConfigEntity`."""
+    """The management settings of a cluster, such as OS patching, time zone and role bindings. Mirrors
+    `v1ClusterConfigEntity`.
+    """
 
     meta_attribute: NotRequired[str]
-    """A free text about the cluster."""
+    """Free-form text to store with the cluster."""
     control_plane_health_check_timeout: NotRequired[str]
-    """How long a control-plane node may be unready before it is replaced, e.g. `10m`."""
+    """How long a control plane node can be `NotReady` before it is replaced, such as `10m`."""
     host_cluster: NotRequired[palette.HostClusterOptions | Mapping[str, Any]]
-    """Whether virtual clusters may run on it."""
+    """The settings for hosting virtual clusters on this cluster."""
     hyper_shift: NotRequired[palette.HyperShiftOptions | Mapping[str, Any]]
-    """OpenShift or HyperShift."""
+    """The OpenShift or HyperShift settings."""
     pause: NotRequired[bool]
-    """Whether Palette leaves it alone."""
+    """Whether Palette's management of the cluster is paused."""
     location: NotRequired[palette.Location | Mapping[str, Any]]
-    """Where it stands."""
+    """The geographic location of the cluster."""
     os_patch_policy: NotRequired[palette.OsPatchPolicy | Mapping[str, Any]]
-    """When the nodes' operating system is patched."""
+    """The OS patching schedule for the nodes."""
     namespaces: NotRequired[Sequence[palette.NamespaceOptions | Mapping[str, Any]]]
-    """Limits of namespaces."""
+    """The resource quotas for namespaces."""
     rbacs: NotRequired[Sequence[palette.RbacOptions | Mapping[str, Any]]]
-    """The role bindings."""
+    """The Kubernetes role bindings."""
     timezone: NotRequired[str]
-    """The time zone, e.g. `Europe/Berlin`."""
+    """The time zone, such as `Europe/Berlin`."""
     update_worker_pools_in_parallel: NotRequired[bool]
-    """Whether worker pools are updated at the same time."""
+    """Whether worker pools are updated in parallel."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class Coordinates(Model):
-    """Coordinates. Mirrors `v1GeolocationLatlong`."""
+    """A geographic position, as latitude and longitude. Mirrors `v1GeolocationLatlong`."""
 
     __slots__ = ()
 
@@ -180,44 +183,44 @@ class Coordinates(Model):
 
 
 class HostClusterConfig(Model):
-    """Whether virtual clusters may run on a cluster. Mirrors `v1HostClusterConfig`."""
+    """The settings for hosting virtual clusters on a cluster. Mirrors `v1HostClusterConfig`."""
 
     __slots__ = ()
 
     @property
     def endpoint(self) -> HostClusterEndpoint | None:
-        """How they are reached."""
+        """How virtual clusters are exposed: through an ingress or a load balancer."""
         return self._get("endpoint")
 
     @property
     def cluster_group(self) -> palette.Reference | None:
-        """The cluster group."""
+        """The cluster group that the cluster belongs to."""
         return self._get("cluster_group")
 
     @property
     def host_cluster(self) -> palette.Reference | None:
-        """The cluster that it runs on."""
+        """The host cluster, if this is a virtual cluster."""
         return self._get("host_cluster")
 
     @property
     def is_host_cluster(self) -> bool:
-        """Whether they may."""
+        """Whether the cluster can host virtual clusters."""
         return self._get("is_host_cluster")
 
 
 class HostClusterEndpoint(Model):
-    """How virtual clusters are reached. Mirrors `v1HostClusterEndpoint`."""
+    """The endpoint that exposes virtual clusters. Mirrors `v1HostClusterEndpoint`."""
 
     __slots__ = ()
 
     @property
     def config(self) -> HostClusterEndpointConfig | None:
-        """Where."""
+        """The ingress or load balancer settings."""
         return self._get("config")
 
     @property
     def kind(self) -> palette.HostEndpointType | None:
-        """Through what."""
+        """The endpoint type: ingress or load balancer."""
         return self._get("kind")
 
     @other_name
@@ -227,175 +230,175 @@ class HostClusterEndpoint(Model):
 
 
 class HostClusterEndpointConfig(Model):
-    """Where virtual clusters are reached. Mirrors `v1HostClusterEndpointConfig`."""
+    """The ingress or load balancer settings that expose virtual clusters. Mirrors `v1HostClusterEndpointConfig`."""
 
     __slots__ = ()
 
     @property
     def ingress(self) -> Ingress | None:
-        """The ingress."""
+        """The ingress settings."""
         return self._get("ingress")
 
     @property
     def load_balancer(self) -> LoadBalancer | None:
-        """The load balancer."""
+        """The load balancer settings."""
         return self._get("load_balancer")
 
 
 class HybridCluster(Model):
-    """A cluster that lends nodes. Mirrors `v1HybridPoolClusterRef`."""
+    """A cluster that provides a hybrid node pool. Mirrors `v1HybridPoolClusterRef`."""
 
     __slots__ = ()
 
     @property
     def cloud_type(self) -> str:
-        """The cloud, e.g. `maas` or `all`."""
+        """The cloud type, such as `maas` or `all`."""
         return self._get("cloud_type")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the cluster."""
         return self._get("uid")
 
 
 class HybridConfig(Model):
-    """Whether nodes of other clusters are lent to a cluster. Mirrors `v1HybridClusterConfig`."""
+    """The settings for hybrid node pools, whose nodes are provided by other clusters. Mirrors `v1HybridClusterConfig`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def is_enabled(self) -> bool:
-        """Whether they are."""
+        """Whether hybrid node pools are enabled."""
         return self._get("is_enabled")
 
     @property
     def hybrid_machine_pool_cluster_refs(self) -> list[HybridCluster]:
-        """The clusters that lend it nodes."""
+        """The clusters that provide the hybrid node pools."""
         return self._get("hybrid_machine_pool_cluster_refs")
 
 
 class HyperShift(Model):
-    """OpenShift or HyperShift. Mirrors `v1HyperShiftConfig`."""
+    """The OpenShift or HyperShift settings of a cluster. Mirrors `v1HyperShiftConfig`."""
 
     __slots__ = ()
 
     @property
     def deployment_type(self) -> palette.DeploymentType | None:
-        """The part."""
+        """The cluster's role: a HyperShift host or a hosted OpenShift cluster."""
         return self._get("deployment_type")
 
     @property
     def host_cluster_uid(self) -> str:
-        """The cluster that hosts the control plane."""
+        """The UID of the cluster that hosts the control plane."""
         return self._get("host_cluster_uid")
 
 
 class Ingress(Model):
-    """An ingress. Mirrors `v1IngressConfig`."""
+    """An ingress that exposes virtual clusters. Mirrors `v1IngressConfig`."""
 
     __slots__ = ()
 
     @property
     def host(self) -> str:
-        """The host."""
+        """The ingress hostname."""
         return self._get("host")
 
     @property
     def port(self) -> int:
-        """The port."""
+        """The ingress port."""
         return self._get("port")
 
 
 class LifecycleConfig(Model):
-    """Whether Palette leaves a cluster alone. Mirrors `v1LifecycleConfig`."""
+    """The pause setting of a cluster. Mirrors `v1LifecycleConfig`."""
 
     __slots__ = ()
 
     @property
     def is_paused(self) -> bool:
-        """Whether it does."""
+        """Whether Palette's management of the cluster is paused."""
         return self._get("is_paused")
 
 
 class LoadBalancer(Model):
-    """A load balancer. Mirrors `v1LoadBalancerConfig`."""
+    """A load balancer that exposes virtual clusters. Mirrors `v1LoadBalancerConfig`."""
 
     __slots__ = ()
 
     @property
     def external_ips(self) -> list[str]:
-        """The external addresses."""
+        """The external IP addresses of the load balancer."""
         return self._get("external_ips")
 
     @property
     def external_traffic_policy(self) -> str:
-        """The traffic policy."""
+        """The external traffic policy of the load balancer."""
         return self._get("external_traffic_policy")
 
     @property
     def source_ranges(self) -> list[str]:
-        """The networks (CIDR) that may reach it."""
+        """The source CIDRs that are allowed to reach the load balancer."""
         return self._get("source_ranges")
 
 
 class MachineHealthConfig(Model):
-    """When a node counts as failed. Mirrors `v1MachineHealthCheckConfig`."""
+    """The machine health check settings, which decide when a node is unhealthy. Mirrors `v1MachineHealthCheckConfig`."""
 
     __slots__ = ()
 
     @property
     def max_unhealthy(self) -> str:
-        """How many nodes may be unhealthy before none is replaced any more, e.g. `40%`."""
+        """Maximum number or percentage of unhealthy nodes, such as `40%`. Above this limit, no nodes are replaced."""
         return self._get("max_unhealthy")
 
     @property
     def network_ready_timeout(self) -> str:
-        """How long a node's network may take, e.g. `10m`."""
+        """How long a node's network can be unavailable before the node is unhealthy, such as `10m`."""
         return self._get("network_ready_timeout")
 
     @property
     def node_ready_timeout(self) -> str:
-        """How long a node may be unready, e.g. `10m`."""
+        """How long a node can be `NotReady` before it is unhealthy, such as `10m`."""
         return self._get("node_ready_timeout")
 
 
 class MachineManagement(Model):
-    """How machines are kept up to date. Mirrors `v1MachineManagementConfig`."""
+    """The OS patching settings for a cluster's machines. Mirrors `v1MachineManagementConfig`."""
 
     __slots__ = ()
 
     @property
     def os_patch_config(self) -> OsPatchConfig | None:
-        """When the nodes' operating system is patched."""
+        """The OS patching schedule for the nodes."""
         return self._get("os_patch_config")
 
 
 class OsPatchConfig(Model):
-    """When the nodes' operating system is patched. Mirrors `v1OsPatchConfig`."""
+    """The OS patching schedule for the nodes. Mirrors `v1OsPatchConfig`."""
 
     __slots__ = ()
 
     @property
     def once_after(self) -> datetime | None:
-        """Once, after this time."""
+        """The time after which to run a one-time patch."""
         return self._get("once_after")
 
     @property
     def on_boot(self) -> bool:
-        """When a node first boots."""
+        """Whether to patch a node when it first boots."""
         return self._get("on_boot")
 
     @property
     def reboot_if_required(self) -> bool:
-        """Whether nodes boot again if a patch asks for it."""
+        """Whether to reboot a node if a patch requires it."""
         return self._get("reboot_if_required")
 
     @property
     def schedule(self) -> str:
-        """When, in cron's syntax."""
+        """The schedule, as a cron expression."""
         return self._get("schedule")

@@ -15,12 +15,13 @@ from .._typing import NotRequired, TypedDict
 
 
 AssignStrategy = Literal["all", "cluster"]
-"""How a variable of a template gets its value. Mirrors `v1ClusterTemplateVariable.assignStrategy`.
+"""Whether a template variable has one shared value or a value per cluster. Mirrors
+`v1ClusterTemplateVariable.assignStrategy`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `all`: One value holds for all clusters.
-* `cluster`: Each cluster has its own.
+* `all`: All clusters share one value.
+* `cluster`: Each cluster has its own value.
 """
 
 
@@ -41,46 +42,46 @@ Cloud = Literal[
     "apache-cloudstack",
     "generic",
 ]
-"""A kind of cloud. Mirrors `v1CloudType`.
+"""A cloud type that Palette supports. Mirrors `v1CloudType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `all`: Any of them.
-* `aws`: AWS.
-* `azure`: Azure.
+* `all`: Any cloud type.
+* `aws`: Amazon Web Services.
+* `azure`: Microsoft Azure.
 * `gcp`: Google Cloud.
 * `vsphere`: VMware vSphere.
-* `maas`: MAAS.
-* `nested`: Virtual clusters.
-* `baremetal`: Machines without a cloud.
-* `eks`: Kubernetes by AWS.
-* `aks`: Kubernetes by Azure.
-* `gke`: Kubernetes by Google Cloud.
-* `edge`: Edge.
-* `edge-native`: Edge, with Palette's own agent.
+* `maas`: Canonical MAAS.
+* `nested`: Virtual clusters, which run inside a host cluster.
+* `baremetal`: Bare-metal machines without a cloud provider.
+* `eks`: Amazon Elastic Kubernetes Service (EKS).
+* `aks`: Azure Kubernetes Service (AKS).
+* `gke`: Google Kubernetes Engine (GKE).
+* `edge`: Palette Edge hosts.
+* `edge-native`: Edge hosts that run Palette's own agent.
 * `apache-cloudstack`: Apache CloudStack.
-* `generic`: Any other.
+* `generic`: Any other cloud.
 """
 
 
 class ClusterTemplate(Model):
-    """A cluster template. Mirrors `v1ClusterTemplate`."""
+    """A cluster template: profiles and policies that are shared by many clusters. Mirrors `v1ClusterTemplate`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The cluster template's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterTemplateSpec:
-        """What it consists of."""
+        """The specification of the cluster template."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterTemplateStatus:
-        """How it is."""
+        """The current status of the cluster template."""
         return self._get("status")
 
     @other_name
@@ -95,75 +96,75 @@ class ClusterTemplate(Model):
 
 
 class ClusterTemplateSpec(Model):
-    """What a cluster template consists of. Mirrors `v1ClusterTemplateSpec`."""
+    """The specification of a cluster template. Mirrors `v1ClusterTemplateSpec`."""
 
     __slots__ = ()
 
     @property
     def cloud_type(self) -> str:
-        """The cloud, e.g. `maas` or `all`."""
+        """The cloud type, such as `maas` or `all`."""
         return self._get("cloud_type")
 
     @property
     def clusters(self) -> dict[str, TemplateCluster]:
-        """The clusters that follow it, by uid."""
+        """The clusters that use the template, keyed by UID."""
         return self._get("clusters")
 
     @property
     def policies(self) -> list[TemplatePolicy]:
-        """The policies."""
+        """The policies that are attached to the template."""
         return self._get("policies")
 
     @property
     def profiles(self) -> list[TemplateProfile]:
-        """The profiles."""
+        """The cluster profiles in the template."""
         return self._get("profiles")
 
 
 class ClusterTemplateStatus(Model):
-    """How far the clusters follow a template. Mirrors `v1ClusterTemplateStatus`."""
+    """The rollout status of a cluster template. Mirrors `v1ClusterTemplateStatus`."""
 
     __slots__ = ()
 
     @property
     def cluster_status_counts(self) -> TemplateProgress | None:
-        """The clusters by what was done."""
+        """The template's clusters, grouped by rollout state."""
         return self._get("cluster_status_counts")
 
     @property
     def cluster_variables(self) -> TemplateVariables | None:
-        """Whether all variables have values."""
+        """The number of variables with and without a value."""
         return self._get("cluster_variables")
 
     @property
     def maintenance(self) -> TemplateMaintenance | None:
-        """When maintenance is next."""
+        """The next maintenance window."""
         return self._get("maintenance")
 
     @property
     def state(self) -> str:
-        """Where it is: `Pending`, `Applied`, `Failed` or `PartiallyApplied`."""
+        """The rollout state: `Pending`, `Applied`, `Failed` or `PartiallyApplied`."""
         return self._get("state")
 
 
 class ClusterTemplateSummary(Model):
-    """A cluster template in a list. Mirrors `v1ClusterTemplateSummary`."""
+    """A summary of a cluster template, as returned by list calls. Mirrors `v1ClusterTemplateSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The cluster template's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ClusterTemplateSummarySpec:
-        """What it consists of."""
+        """The specification of the cluster template."""
         return self._get("spec")
 
     @property
     def status(self) -> ClusterTemplateSummaryStatus:
-        """How it is."""
+        """The current status of the cluster template."""
         return self._get("status")
 
     @other_name
@@ -178,82 +179,82 @@ class ClusterTemplateSummary(Model):
 
 
 class ClusterTemplateSummarySpec(Model):
-    """What a listed template consists of. Mirrors `v1ClusterTemplateSummarySpec`."""
+    """The specification in a cluster template summary. Mirrors `v1ClusterTemplateSummarySpec`."""
 
     __slots__ = ()
 
     @property
     def cloud_type(self) -> Cloud | None:
-        """The cloud, e.g. `maas` or `all`."""
+        """The cloud type, such as `maas` or `all`."""
         return self._get("cloud_type")
 
     @property
     def clusters(self) -> list[TemplateClusterName]:
-        """The clusters."""
+        """The clusters that use the template."""
         return self._get("clusters")
 
 
 class ClusterTemplateSummaryStatus(Model):
-    """How far the clusters follow a listed template. Mirrors `v1ClusterTemplateSummaryStatus`."""
+    """The rollout state and clusters in a template summary. Mirrors `v1ClusterTemplateSummaryStatus`."""
 
     __slots__ = ()
 
     @property
     def in_use_clusters(self) -> list[palette.Reference]:
-        """The clusters that use it."""
+        """The clusters that use the cluster template."""
         return self._get("in_use_clusters")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the cluster template, as a free-form string from Palette."""
         return self._get("state")
 
 
 class ProfileClusterValues(TypedDict):
-    """Values that clusters have of their own for one profile's variables. Mirrors `v1ClusterTemplateProfileVariablesGroup`."""
+    """The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`."""
 
     uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | TemplateProfile
-    """The profile's uid."""
+    """The UID of the profile."""
     variables: NotRequired[Sequence[VariableClusterValues | Mapping[str, Any]]]
-    """The variables."""
+    """The variables of the profile."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class TemplateCluster(Model):
-    """A cluster that follows a template. Mirrors `v1ClusterTemplateSpcRef`."""
+    """A cluster that uses a cluster template. Mirrors `v1ClusterTemplateSpcRef`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the cluster."""
         return self._get("name")
 
 
 class TemplateClusterName(Model):
-    """A cluster that follows a listed template. Mirrors `v1ClusterTemplateSpectroClusterMeta`."""
+    """The name and UID of a cluster that uses a template. Mirrors `v1ClusterTemplateSpectroClusterMeta`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the cluster."""
         return self._get("name")
 
     @property
     def project_uid(self) -> str:
-        """The project's uid."""
+        """The UID of the project."""
         return self._get("project_uid")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the cluster."""
         return self._get("uid")
 
 
@@ -264,17 +265,17 @@ class TemplateClusterValue(Model):
 
     @property
     def uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("uid")
 
     @property
     def value(self) -> str:
-        """The value."""
+        """The value of the variable."""
         return self._get("value")
 
 
 class TemplateMaintenance(Model):
-    """When the clusters of a template are next changed. Mirrors `v1ClusterTemplateMaintenanceStatus`."""
+    """The next maintenance window of a cluster template. Mirrors `v1ClusterTemplateMaintenanceStatus`."""
 
     __slots__ = ()
 
@@ -290,88 +291,88 @@ class TemplateMaintenance(Model):
 
 
 class TemplatePolicy(Model):
-    """A policy of a template. Mirrors `v1PolicyRef`."""
+    """A reference to a policy that is attached to a cluster template. Mirrors `v1PolicyRef`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The kind of policy, such as `maintenance`."""
         return self._get("kind")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the policy."""
         return self._get("uid")
 
 
 class TemplatePolicyOptions(TypedDict):
-    """A policy of a template. Mirrors `v1PolicyRef`."""
+    """A reference to a policy to attach to a cluster template. Mirrors `v1PolicyRef`."""
 
     kind: NotRequired[str]
-    """The kind: `maintenance`."""
+    """The kind of policy: `maintenance`."""
     uid: str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy
-    """The policy's uid."""
+    """The UID of the policy."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class TemplateProfile(Model):
-    """A profile of a template. Mirrors `v1ClusterTemplateProfile`."""
+    """A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`."""
 
     __slots__ = ()
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the profile."""
         return self._get("uid")
 
     @property
     def variables(self) -> list[TemplateVariable]:
-        """The variables."""
+        """The variables of the profile."""
         return self._get("variables")
 
 
 class TemplateProfileOptions(TypedDict):
-    """A profile of a template. Mirrors `v1ClusterTemplateProfile`."""
+    """A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`."""
 
     uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | TemplateProfile
-    """The profile's uid."""
+    """The UID of the profile."""
     variables: NotRequired[Sequence[TemplateVariableOptions | Mapping[str, Any]]]
-    """The variables."""
+    """The variables of the profile."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class TemplateProgress(Model):
-    """How far the clusters follow a template. Mirrors `v1ClusterReconcileStatusCounts`."""
+    """The rollout progress of a cluster template. Mirrors `v1ClusterReconcileStatusCounts`."""
 
     __slots__ = ()
 
     @property
     def clusters(self) -> TemplateProgressClusters | None:
-        """The clusters by what was done."""
+        """The template's clusters, grouped by rollout state."""
         return self._get("clusters")
 
 
 class TemplateProgressClusters(Model):
-    """The uids of the clusters by what was done. Mirrors `v1ClusterReconcileStatusCounts.clusters`."""
+    """The UIDs of a template's clusters, grouped by rollout state. Mirrors `v1ClusterReconcileStatusCounts.clusters`."""
 
     __slots__ = ()
 
     @property
     def applied(self) -> list[str]:
-        """Where it is done."""
+        """The UIDs of the clusters that the template has been applied to."""
         return self._get("applied")
 
     @property
     def failed(self) -> list[str]:
-        """Where it failed."""
+        """The UIDs of the clusters where applying the template failed."""
         return self._get("failed")
 
     @property
     def pending(self) -> list[str]:
-        """Where it is to be done."""
+        """The UIDs of the clusters that the template has not been applied to yet."""
         return self._get("pending")
 
 
@@ -379,83 +380,83 @@ class TemplateValueOptions(TypedDict):
     """The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | TemplateClusterName | palette.WorkspaceCluster
-    """The cluster's uid."""
+    """The UID of the cluster."""
     value: str
-    """The value."""
+    """The value of the variable."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class TemplateVariable(Model):
-    """A variable of a template's profile. Mirrors `v1ClusterTemplateVariable`."""
+    """A profile variable in a cluster template. Mirrors `v1ClusterTemplateVariable`."""
 
     __slots__ = ()
 
     @property
     def assign_strategy(self) -> AssignStrategy | None:
-        """Whether one value holds for all clusters, or each has its own."""
+        """Whether all clusters share one value or each cluster has its own."""
         return self._get("assign_strategy")
 
     @property
     def clusters(self) -> list[TemplateClusterValue]:
-        """The value of each cluster."""
+        """The value for each cluster."""
         return self._get("clusters")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the variable."""
         return self._get("name")
 
     @property
     def value(self) -> str:
-        """The value."""
+        """The value of the variable."""
         return self._get("value")
 
 
 class TemplateVariableOptions(TypedDict):
-    """A variable of a template's profile. Mirrors `v1ClusterTemplateVariable`."""
+    """A profile variable in a cluster template. Mirrors `v1ClusterTemplateVariable`."""
 
     assign_strategy: NotRequired[AssignStrategy]
-    """Whether one value holds for all clusters, or each has its own."""
+    """Whether all clusters share one value or each cluster has its own."""
     clusters: NotRequired[Sequence[TemplateValueOptions | Mapping[str, Any]]]
-    """The value of each cluster."""
+    """The value for each cluster."""
     name: str
-    """The name."""
+    """The name of the variable."""
     value: NotRequired[str]
-    """The value."""
+    """The value of the variable."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class TemplateVariables(Model):
-    """Whether the variables of a template have values. Mirrors `v1ClusterVariableStatus`."""
+    """The number of template variables with and without a value. Mirrors `v1ClusterVariableStatus`."""
 
     __slots__ = ()
 
     @property
     def resolved(self) -> int:
-        """How many have one."""
+        """The number of variables that have a value."""
         return self._get("resolved")
 
     @property
     def unresolved(self) -> int:
-        """How many have none."""
+        """The number of variables that have no value."""
         return self._get("unresolved")
 
 
 class VariableClusterValues(TypedDict):
-    """Values that clusters have of their own for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`."""
+    """The per-cluster values for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`."""
 
     clusters: NotRequired[Sequence[TemplateValueOptions | Mapping[str, Any]]]
-    """The value of each cluster."""
+    """The value for each cluster."""
     name: str
-    """The name."""
+    """The name of the variable."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ClusterTemplates(Calls):
-    """Cluster templates."""
+    """Manages cluster templates."""
 
     __slots__ = ()
 
@@ -472,19 +473,19 @@ class ClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[ClusterTemplateSummary]:
-        """All of them, page by page.
+        """Lists the cluster templates, one page at a time.
 
-        Mirrors `POST /v1/dashboard/clusterTemplates`.
+        Calls `POST /v1/dashboard/clusterTemplates`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            clouds: The clouds, e.g. `maas`.
-            policy_uid: With this policy.
-            project_uid: Of this project.
-            tags: With one of these tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            clouds: Only results for these cloud types, such as `maas`.
+            policy_uid: Only templates that use the policy with this UID.
+            project_uid: Only templates in the project with this UID.
+            tags: Only results that have one of these tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "ClusterTemplates.list", {
             "name": name,
@@ -503,12 +504,12 @@ class ClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterTemplate:
-        """One template.
+        """Gets a cluster template.
 
-        Mirrors `GET /v1/clusterTemplates/{uid}`.
+        Calls `GET /v1/clusterTemplates/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -528,19 +529,19 @@ class ClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a template and returns its uid.
+        """Creates a cluster template and returns its UID.
 
-        Mirrors `POST /v1/clusterTemplates`.
+        Calls `POST /v1/clusterTemplates`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            cloud_type: The cloud, e.g. `maas`.
-            policies: The maintenance policies.
-            profiles: The profiles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster template.
+            annotations: The annotations of the cluster template.
+            labels: The labels of the cluster template. The Palette console shows them as tags.
+            cloud_type: The cloud type, such as `maas`.
+            policies: The maintenance policies to attach to the template.
+            profiles: The cluster profiles in the template.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterTemplates.create", {
             "annotations": annotations,
@@ -565,14 +566,14 @@ class ClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's name, labels and annotations.
 
-        Mirrors `PATCH /v1/clusterTemplates/{uid}/metadata`.
+        Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster template.
+            annotations: The annotations of the cluster template.
+            labels: The labels of the cluster template. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -596,12 +597,12 @@ class ClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's maintenance policies.
 
-        Mirrors `PATCH /v1/clusterTemplates/{uid}/policies`.
+        Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
 
         Args:
-            policies: The policies; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            policies: The complete list of policies. An empty list removes all policies.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -621,14 +622,14 @@ class ClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a template's profiles; see `ClusterTemplates.upgrade`.
+        """Replaces a template's profiles. Use `ClusterTemplates.upgrade` to roll out the change immediately.
 
-        Mirrors `PUT /v1/clusterTemplates/{uid}/profiles`.
+        Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
 
         Args:
-            profiles: The profiles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The complete list of profiles. An empty list removes all profiles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -647,12 +648,12 @@ class ClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes the values that clusters have of their own.
+        """Updates the per-cluster values of a template's variables.
 
-        Mirrors `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
+        Calls `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -667,12 +668,12 @@ class ClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has clusters follow the template as it is now, without waiting for their maintenance window.
+        """Rolls out the current template to clusters without waiting for their maintenance window.
 
-        Mirrors `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
+        Calls `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -686,12 +687,12 @@ class ClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a template. Its clusters stay as they are.
+        """Deletes a cluster template. Its clusters are not changed.
 
-        Mirrors `DELETE /v1/clusterTemplates/{uid}`.
+        Calls `DELETE /v1/clusterTemplates/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -700,7 +701,7 @@ class ClusterTemplates(Calls):
 
 
 class AsyncClusterTemplates(Calls):
-    """Cluster templates."""
+    """Manages cluster templates."""
 
     __slots__ = ()
 
@@ -717,19 +718,19 @@ class AsyncClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[ClusterTemplateSummary]:
-        """All of them, page by page.
+        """Lists the cluster templates, one page at a time.
 
-        Mirrors `POST /v1/dashboard/clusterTemplates`.
+        Calls `POST /v1/dashboard/clusterTemplates`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            clouds: The clouds, e.g. `maas`.
-            policy_uid: With this policy.
-            project_uid: Of this project.
-            tags: With one of these tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            clouds: Only results for these cloud types, such as `maas`.
+            policy_uid: Only templates that use the policy with this UID.
+            project_uid: Only templates in the project with this UID.
+            tags: Only results that have one of these tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "ClusterTemplates.list", {
             "name": name,
@@ -748,12 +749,12 @@ class AsyncClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterTemplate:
-        """One template.
+        """Gets a cluster template.
 
-        Mirrors `GET /v1/clusterTemplates/{uid}`.
+        Calls `GET /v1/clusterTemplates/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -773,19 +774,19 @@ class AsyncClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a template and returns its uid.
+        """Creates a cluster template and returns its UID.
 
-        Mirrors `POST /v1/clusterTemplates`.
+        Calls `POST /v1/clusterTemplates`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            cloud_type: The cloud, e.g. `maas`.
-            policies: The maintenance policies.
-            profiles: The profiles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster template.
+            annotations: The annotations of the cluster template.
+            labels: The labels of the cluster template. The Palette console shows them as tags.
+            cloud_type: The cloud type, such as `maas`.
+            policies: The maintenance policies to attach to the template.
+            profiles: The cluster profiles in the template.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterTemplates.create", {
             "annotations": annotations,
@@ -810,14 +811,14 @@ class AsyncClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's name, labels and annotations.
 
-        Mirrors `PATCH /v1/clusterTemplates/{uid}/metadata`.
+        Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the cluster template.
+            annotations: The annotations of the cluster template.
+            labels: The labels of the cluster template. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -841,12 +842,12 @@ class AsyncClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's maintenance policies.
 
-        Mirrors `PATCH /v1/clusterTemplates/{uid}/policies`.
+        Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
 
         Args:
-            policies: The policies; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            policies: The complete list of policies. An empty list removes all policies.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -866,14 +867,14 @@ class AsyncClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a template's profiles; see `ClusterTemplates.upgrade`.
+        """Replaces a template's profiles. Use `ClusterTemplates.upgrade` to roll out the change immediately.
 
-        Mirrors `PUT /v1/clusterTemplates/{uid}/profiles`.
+        Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
 
         Args:
-            profiles: The profiles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            profiles: The complete list of profiles. An empty list removes all profiles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -892,12 +893,12 @@ class AsyncClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes the values that clusters have of their own.
+        """Updates the per-cluster values of a template's variables.
 
-        Mirrors `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
+        Calls `PATCH /v1/clusterTemplates/{uid}/profiles/variables`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -912,12 +913,12 @@ class AsyncClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has clusters follow the template as it is now, without waiting for their maintenance window.
+        """Rolls out the current template to clusters without waiting for their maintenance window.
 
-        Mirrors `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
+        Calls `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.
@@ -931,12 +932,12 @@ class AsyncClusterTemplates(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a template. Its clusters stay as they are.
+        """Deletes a cluster template. Its clusters are not changed.
 
-        Mirrors `DELETE /v1/clusterTemplates/{uid}`.
+        Calls `DELETE /v1/clusterTemplates/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such cluster template.

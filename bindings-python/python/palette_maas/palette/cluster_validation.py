@@ -7,21 +7,21 @@ from .._model import Model
 
 
 class ClusterProblem(Model):
-    """Something for which a cluster would not be created."""
+    """A problem that prevents a cluster from being created."""
 
     __slots__ = ()
 
     @property
     def subject(self) -> str:
-        """The node pool or the pack that it is about."""
+        """The node pool or pack that has the problem."""
         return self._get("subject")
 
     @property
     def code(self) -> str:
-        """One word."""
+        """A short machine-readable code for the problem."""
         return self._get("code")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")

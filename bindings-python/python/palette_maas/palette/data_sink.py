@@ -13,27 +13,27 @@ from .._typing import NotRequired, TypedDict
 
 
 AuditSinkType = Literal["cloudwatch"]
-"""What an audit log goes to. Mirrors `v1DataSinkableSpec.type`.
+"""The type of an audit log destination. Mirrors `v1DataSinkableSpec.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
 * `cloudwatch`: AWS CloudWatch.
 """
 
 
 class AuditSink(Model):
-    """A place for the audit log. Mirrors `v1DataSinkableSpec`."""
+    """One destination for the audit log. Mirrors `v1DataSinkableSpec`."""
 
     __slots__ = ()
 
     @property
     def cloud_watch(self) -> CloudWatch | None:
-        """The log in AWS CloudWatch."""
+        """The AWS CloudWatch log that receives the audit log."""
         return self._get("cloud_watch")
 
     @property
     def kind(self) -> AuditSinkType | None:
-        """What it is."""
+        """The type of the destination."""
         return self._get("kind")
 
     @other_name
@@ -43,59 +43,59 @@ class AuditSink(Model):
 
 
 class CloudWatch(Model):
-    """A log in AWS CloudWatch. Mirrors `v1CloudWatch`."""
+    """An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`."""
 
     __slots__ = ()
 
     @property
     def credentials(self) -> palette.AwsAccount | None:
-        """The credentials."""
+        """The AWS credentials."""
         return self._get("credentials")
 
     @property
     def group(self) -> str:
-        """The log group."""
+        """The CloudWatch log group."""
         return self._get("group")
 
     @property
     def region(self) -> str:
-        """The region."""
+        """The AWS region."""
         return self._get("region")
 
     @property
     def stream(self) -> str:
-        """The log stream."""
+        """The CloudWatch log stream."""
         return self._get("stream")
 
 
 class CloudWatchOptions(TypedDict):
-    """A log in AWS CloudWatch. Mirrors `v1CloudWatch`."""
+    """An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`."""
 
     credentials: palette.AwsCredentials | Mapping[str, Any]
-    """The credentials."""
+    """The AWS credentials."""
     group: str
-    """The log group."""
+    """The CloudWatch log group."""
     region: str
-    """The region."""
+    """The AWS region."""
     stream: NotRequired[str]
-    """The log stream."""
+    """The CloudWatch log stream."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class DataSink(Model):
-    """Where the audit log goes. Mirrors `v1DataSinkConfig`."""
+    """A data sink: the destination that the tenant's audit log is exported to. Mirrors `v1DataSinkConfig`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The data sink's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> DataSinkSpec:
-        """What it consists of."""
+        """The specification of the data sink."""
         return self._get("spec")
 
     @other_name
@@ -110,18 +110,20 @@ class DataSink(Model):
 
 
 class DataSinkSpec(Model):
-    """Where the audit log goes. Mirrors `v1DataSinkSpec`."""
+    """The audit log destinations of a data sink. Mirrors `v1DataSinkSpec`."""
 
     __slots__ = ()
 
     @property
     def sinks(self) -> list[AuditSink]:
-        """The sinks."""
+        """The destinations of the audit log."""
         return self._get("sinks")
 
 
 class DataSinks(Handle):
-    """The tenant's audit log in AWS CloudWatch, by the uid that `Client.whoami` tells."""
+    """Manages the export of the tenant's audit log to AWS CloudWatch. Get the tenant UID from
+    `Client.whoami`.
+    """
 
     __slots__ = ()
 
@@ -129,20 +131,20 @@ class DataSinks(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> DataSink:
-        """Where the audit log goes.
+        """Gets the data sink that the audit log is exported to.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if it goes nowhere.
+            `NotFoundError` if no data sink is configured.
         """
         return self._client.invoke("DataSinks.get", {"tenant_uid": self.tenant_uid}, timeout)
 
@@ -155,15 +157,15 @@ class DataSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Sends the audit log somewhere and returns the sink's uid.
+        """Creates a data sink for the audit log and returns its UID.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            name: The name.
-            cloud_watch: The log in AWS CloudWatch.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the data sink.
+            cloud_watch: The AWS CloudWatch log that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such data sink.
@@ -184,15 +186,15 @@ class DataSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces where the audit log goes.
+        """Replaces the settings of the audit log's data sink.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            name: The name.
-            cloud_watch: The log in AWS CloudWatch.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the data sink.
+            cloud_watch: The AWS CloudWatch log that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such data sink.
@@ -206,12 +208,12 @@ class DataSinks(Handle):
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Sends the audit log nowhere.
+        """Deletes the data sink, which stops the export of the audit log.
 
-        Mirrors `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such data sink.
@@ -220,7 +222,9 @@ class DataSinks(Handle):
 
 
 class AsyncDataSinks(Handle):
-    """The tenant's audit log in AWS CloudWatch, by the uid that `Client.whoami` tells."""
+    """Manages the export of the tenant's audit log to AWS CloudWatch. Get the tenant UID from
+    `Client.whoami`.
+    """
 
     __slots__ = ()
 
@@ -228,20 +232,20 @@ class AsyncDataSinks(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> DataSink:
-        """Where the audit log goes.
+        """Gets the data sink that the audit log is exported to.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `GET /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if it goes nowhere.
+            `NotFoundError` if no data sink is configured.
         """
         return await self._client.invoke("DataSinks.get", {"tenant_uid": self.tenant_uid}, timeout)
 
@@ -254,15 +258,15 @@ class AsyncDataSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Sends the audit log somewhere and returns the sink's uid.
+        """Creates a data sink for the audit log and returns its UID.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `POST /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            name: The name.
-            cloud_watch: The log in AWS CloudWatch.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the data sink.
+            cloud_watch: The AWS CloudWatch log that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such data sink.
@@ -283,15 +287,15 @@ class AsyncDataSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces where the audit log goes.
+        """Replaces the settings of the audit log's data sink.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            name: The name.
-            cloud_watch: The log in AWS CloudWatch.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the data sink.
+            cloud_watch: The AWS CloudWatch log that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such data sink.
@@ -305,12 +309,12 @@ class AsyncDataSinks(Handle):
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Sends the audit log nowhere.
+        """Deletes the data sink, which stops the export of the audit log.
 
-        Mirrors `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
+        Calls `DELETE /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such data sink.

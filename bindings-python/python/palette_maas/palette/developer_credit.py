@@ -7,26 +7,26 @@ from .._model import Model
 
 
 class DeveloperCredit(Model):
-    """What the virtual clusters of a user may use. Mirrors `v1DeveloperCredit`."""
+    """The resource quota for each user's virtual clusters. Mirrors `v1DeveloperCredit`."""
 
     __slots__ = ()
 
     @property
     def cpu(self) -> float:
-        """CPU cores."""
+        """Maximum number of CPU cores."""
         return self._get("cpu")
 
     @property
     def memory_gib(self) -> float:
-        """Memory, in GiB."""
+        """Maximum memory, in GiB."""
         return self._get("memory_gib")
 
     @property
     def storage_gib(self) -> int:
-        """Storage, in GiB."""
+        """Maximum storage, in GiB."""
         return self._get("storage_gib")
 
     @property
     def virtual_clusters_limit(self) -> float:
-        """How many virtual clusters there may be."""
+        """Maximum number of virtual clusters."""
         return self._get("virtual_clusters_limit")

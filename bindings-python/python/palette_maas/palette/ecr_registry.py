@@ -13,28 +13,28 @@ from .._native import Secret, WaitProgress
 
 
 class EcrRegistry(Model):
-    """An OCI registry of AWS (ECR). Mirrors `v1EcrRegistry`."""
+    """An OCI registry in Amazon Elastic Container Registry (ECR). Mirrors `v1EcrRegistry`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The ECR registry's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> EcrRegistrySpec:
-        """What it consists of."""
+        """The specification of the ECR registry."""
         return self._get("spec")
 
     @property
     def status(self) -> palette.OciRegistryStatus:
-        """How it is."""
+        """The current status of the ECR registry."""
         return self._get("status")
 
     @other_name
@@ -49,68 +49,68 @@ class EcrRegistry(Model):
 
 
 class EcrRegistrySpec(Model):
-    """Where such a registry is. Mirrors `v1EcrRegistrySpec`."""
+    """The endpoint and credentials of an ECR registry. Mirrors `v1EcrRegistrySpec`."""
 
     __slots__ = ()
 
     @property
     def base_content_path(self) -> str:
-        """The path of the content below the base path."""
+        """The path of the registry's content, relative to the base path."""
         return self._get("base_content_path")
 
     @property
     def contains_spectro_manifest(self) -> bool:
-        """Whether it holds the manifest of Palette's own packs."""
+        """Whether the registry contains the manifest of Spectro Cloud's packs."""
         return self._get("contains_spectro_manifest")
 
     @property
     def credentials(self) -> palette.AwsAccount | None:
-        """The credentials."""
+        """The AWS credentials."""
         return self._get("credentials")
 
     @property
     def default_region(self) -> str:
-        """The region."""
+        """The default AWS region."""
         return self._get("default_region")
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint URL of the registry."""
         return self._get("endpoint")
 
     @property
     def is_private(self) -> bool:
-        """Whether a log-in is needed."""
+        """Whether the registry requires authentication."""
         return self._get("is_private")
 
     @property
     def is_sync_supported(self) -> bool:
-        """Whether its packs are read in advance."""
+        """Whether Palette synchronizes (indexes) the registry's packs."""
         return self._get("is_sync_supported")
 
     @property
     def provider_type(self) -> palette.OciContent | None:
-        """What it holds."""
+        """The type of content in the registry: Helm charts, packs or Zarf packages."""
         return self._get("provider_type")
 
     @property
     def registry_uid(self) -> str:
-        """The registry's uid."""
+        """The UID of the registry."""
         return self._get("registry_uid")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the ECR registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
     @property
     def tls(self) -> palette.RegistryTls | None:
-        """How the connection is secured."""
+        """The TLS settings for the connection."""
         return self._get("tls")
 
 
 class EcrRegistries(Calls):
-    """OCI registries of AWS (ECR)."""
+    """Manages OCI registries in Amazon ECR."""
 
     __slots__ = ()
 
@@ -121,12 +121,12 @@ class EcrRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> EcrRegistry:
-        """One registry.
+        """Gets an ECR registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/ecr`.
+        Calls `GET /v1/registries/oci/{uid}/ecr`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -154,27 +154,27 @@ class EcrRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the server try a registry. Nothing is stored.
+        """Validates a registry's endpoint and credentials without saving them.
 
-        Mirrors `POST /v1/registries/oci/ecr/validate`.
+        Calls `POST /v1/registries/oci/ecr/validate`.
 
         Args:
-            endpoint: The address.
-            base_content_path: The path of the content below the base path.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            credentials: The credentials.
-            default_region: The region.
-            is_private: Whether a log-in is needed.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            ca: The certificate authority, in PEM.
-            certificate: The client's certificate, in PEM.
-            tls: Whether the connection is secured with what follows.
-            insecure_skip_verify: Whether the server's certificate is not checked.
-            key: The client's key, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            endpoint: The endpoint URL of the registry.
+            base_content_path: The path of the registry's content, relative to the base path.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            credentials: The AWS credentials.
+            default_region: The default AWS region.
+            is_private: Whether the registry requires authentication.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
+            ca: The PEM-encoded CA certificate.
+            certificate: The PEM-encoded client certificate.
+            tls: Whether the custom TLS settings are enabled.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            key: The PEM-encoded client private key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("EcrRegistries.validate", {
             "base_content_path": base_content_path,
@@ -219,30 +219,30 @@ class EcrRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a registry and returns its uid.
+        """Adds a registry and returns its UID.
 
-        Mirrors `POST /v1/registries/oci/ecr`.
+        Calls `POST /v1/registries/oci/ecr`.
 
         Args:
-            name: The name.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            credentials: The credentials.
-            default_region: The region.
-            is_private: Whether a log-in is needed.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            ca: The certificate authority, in PEM.
-            certificate: The client's certificate, in PEM.
-            tls: Whether the connection is secured with what follows.
-            insecure_skip_verify: Whether the server's certificate is not checked.
-            key: The client's key, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the ECR registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the ECR registry.
+            labels: The labels of the ECR registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            credentials: The AWS credentials.
+            default_region: The default AWS region.
+            is_private: Whether the registry requires authentication.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
+            ca: The PEM-encoded CA certificate.
+            certificate: The PEM-encoded client certificate.
+            tls: Whether the custom TLS settings are enabled.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            key: The PEM-encoded client private key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("EcrRegistries.create", {
             "skip_sync": skip_sync,
@@ -293,28 +293,28 @@ class EcrRegistries(Calls):
     ) -> None:
         """Replaces a registry's settings.
 
-        Mirrors `PUT /v1/registries/oci/{uid}/ecr`.
+        Calls `PUT /v1/registries/oci/{uid}/ecr`.
 
         Args:
-            name: The name.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            credentials: The credentials.
-            default_region: The region.
-            is_private: Whether a log-in is needed.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            ca: The certificate authority, in PEM.
-            certificate: The client's certificate, in PEM.
-            tls: Whether the connection is secured with what follows.
-            insecure_skip_verify: Whether the server's certificate is not checked.
-            key: The client's key, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the ECR registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the ECR registry.
+            labels: The labels of the ECR registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            credentials: The AWS credentials.
+            default_region: The default AWS region.
+            is_private: Whether the registry requires authentication.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
+            ca: The PEM-encoded CA certificate.
+            certificate: The PEM-encoded client certificate.
+            tls: Whether the custom TLS settings are enabled.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            key: The PEM-encoded client private key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -350,10 +350,10 @@ class EcrRegistries(Calls):
     ) -> None:
         """Removes a registry.
 
-        Mirrors `DELETE /v1/registries/oci/{uid}/ecr`.
+        Calls `DELETE /v1/registries/oci/{uid}/ecr`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -367,12 +367,12 @@ class EcrRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the packs read again; see `EcrRegistries.wait_synced`.
+        """Starts synchronizing the registry's packs. Use `EcrRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/oci/{uid}/ecr/sync`.
+        Calls `POST /v1/registries/oci/{uid}/ecr/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -386,12 +386,12 @@ class EcrRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the packs have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/ecr/sync/status`.
+        Calls `GET /v1/registries/oci/{uid}/ecr/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -408,16 +408,18 @@ class EcrRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("EcrRegistries.wait_synced", {
             "uid": uid,
@@ -428,7 +430,7 @@ class EcrRegistries(Calls):
 
 
 class AsyncEcrRegistries(Calls):
-    """OCI registries of AWS (ECR)."""
+    """Manages OCI registries in Amazon ECR."""
 
     __slots__ = ()
 
@@ -439,12 +441,12 @@ class AsyncEcrRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> EcrRegistry:
-        """One registry.
+        """Gets an ECR registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/ecr`.
+        Calls `GET /v1/registries/oci/{uid}/ecr`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -472,27 +474,27 @@ class AsyncEcrRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the server try a registry. Nothing is stored.
+        """Validates a registry's endpoint and credentials without saving them.
 
-        Mirrors `POST /v1/registries/oci/ecr/validate`.
+        Calls `POST /v1/registries/oci/ecr/validate`.
 
         Args:
-            endpoint: The address.
-            base_content_path: The path of the content below the base path.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            credentials: The credentials.
-            default_region: The region.
-            is_private: Whether a log-in is needed.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            ca: The certificate authority, in PEM.
-            certificate: The client's certificate, in PEM.
-            tls: Whether the connection is secured with what follows.
-            insecure_skip_verify: Whether the server's certificate is not checked.
-            key: The client's key, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            endpoint: The endpoint URL of the registry.
+            base_content_path: The path of the registry's content, relative to the base path.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            credentials: The AWS credentials.
+            default_region: The default AWS region.
+            is_private: Whether the registry requires authentication.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
+            ca: The PEM-encoded CA certificate.
+            certificate: The PEM-encoded client certificate.
+            tls: Whether the custom TLS settings are enabled.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            key: The PEM-encoded client private key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("EcrRegistries.validate", {
             "base_content_path": base_content_path,
@@ -537,30 +539,30 @@ class AsyncEcrRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a registry and returns its uid.
+        """Adds a registry and returns its UID.
 
-        Mirrors `POST /v1/registries/oci/ecr`.
+        Calls `POST /v1/registries/oci/ecr`.
 
         Args:
-            name: The name.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            credentials: The credentials.
-            default_region: The region.
-            is_private: Whether a log-in is needed.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            ca: The certificate authority, in PEM.
-            certificate: The client's certificate, in PEM.
-            tls: Whether the connection is secured with what follows.
-            insecure_skip_verify: Whether the server's certificate is not checked.
-            key: The client's key, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the ECR registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the ECR registry.
+            labels: The labels of the ECR registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            credentials: The AWS credentials.
+            default_region: The default AWS region.
+            is_private: Whether the registry requires authentication.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
+            ca: The PEM-encoded CA certificate.
+            certificate: The PEM-encoded client certificate.
+            tls: Whether the custom TLS settings are enabled.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            key: The PEM-encoded client private key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("EcrRegistries.create", {
             "skip_sync": skip_sync,
@@ -611,28 +613,28 @@ class AsyncEcrRegistries(Calls):
     ) -> None:
         """Replaces a registry's settings.
 
-        Mirrors `PUT /v1/registries/oci/{uid}/ecr`.
+        Calls `PUT /v1/registries/oci/{uid}/ecr`.
 
         Args:
-            name: The name.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            credentials: The credentials.
-            default_region: The region.
-            is_private: Whether a log-in is needed.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            ca: The certificate authority, in PEM.
-            certificate: The client's certificate, in PEM.
-            tls: Whether the connection is secured with what follows.
-            insecure_skip_verify: Whether the server's certificate is not checked.
-            key: The client's key, in PEM.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the ECR registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the ECR registry.
+            labels: The labels of the ECR registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            credentials: The AWS credentials.
+            default_region: The default AWS region.
+            is_private: Whether the registry requires authentication.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the ECR registry, such as `project`, `tenant` or `system`.
+            ca: The PEM-encoded CA certificate.
+            certificate: The PEM-encoded client certificate.
+            tls: Whether the custom TLS settings are enabled.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            key: The PEM-encoded client private key.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -668,10 +670,10 @@ class AsyncEcrRegistries(Calls):
     ) -> None:
         """Removes a registry.
 
-        Mirrors `DELETE /v1/registries/oci/{uid}/ecr`.
+        Calls `DELETE /v1/registries/oci/{uid}/ecr`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -685,12 +687,12 @@ class AsyncEcrRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the packs read again; see `EcrRegistries.wait_synced`.
+        """Starts synchronizing the registry's packs. Use `EcrRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/oci/{uid}/ecr/sync`.
+        Calls `POST /v1/registries/oci/{uid}/ecr/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -704,12 +706,12 @@ class AsyncEcrRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the packs have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/ecr/sync/status`.
+        Calls `GET /v1/registries/oci/{uid}/ecr/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ecr registry.
@@ -726,17 +728,19 @@ class AsyncEcrRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("EcrRegistries.wait_synced", {
             "uid": uid,

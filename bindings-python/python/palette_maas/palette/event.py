@@ -8,43 +8,43 @@ from .._model import Model, other_name
 
 
 class Event(Model):
-    """Something that happened. Mirrors `v1Event`."""
+    """An event in a cluster's event log. Mirrors `v1Event`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name, uid and time."""
+        """The event's metadata, including its name, UID and timestamp."""
         return self._get("metadata")
 
     @property
     def severity(self) -> str:
-        """How grave it is; a free word."""
+        """The severity, as a free-form string."""
         return self._get("severity")
 
     @property
     def reason(self) -> str:
-        """One word for why."""
+        """A short machine-readable reason for the event."""
         return self._get("reason")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def involved_object(self) -> palette.Reference | None:
-        """What it happened to."""
+        """The object that the event is about."""
         return self._get("involved_object")
 
     @property
     def related_object(self) -> palette.Reference | None:
-        """The cluster that it belongs to."""
+        """The cluster that the event belongs to."""
         return self._get("related_object")
 
     @property
     def source(self) -> EventSource | None:
-        """Who says so."""
+        """The component that reported the event."""
         return self._get("source")
 
     @other_name
@@ -59,16 +59,16 @@ class Event(Model):
 
 
 class EventSource(Model):
-    """Who tells of an event. Mirrors `v1EventSource`."""
+    """The component that reported an event. Mirrors `v1EventSource`."""
 
     __slots__ = ()
 
     @property
     def component(self) -> str:
-        """The component."""
+        """The name of the reporting component."""
         return self._get("component")
 
     @property
     def host(self) -> str:
-        """Its host."""
+        """The host that the component runs on."""
         return self._get("host")

@@ -7,27 +7,27 @@ from .._model import Model
 
 
 class Actor(Model):
-    """Who asked for something. Mirrors `v1ClusterFeatureActor`."""
+    """The user or system component that requested an operation. Mirrors `v1ClusterFeatureActor`."""
 
     __slots__ = ()
 
     @property
     def actor_type(self) -> str:
-        """`user` or `system`."""
+        """The type of actor: `user` or `system`."""
         return self._get("actor_type")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the actor."""
         return self._get("uid")
 
 
 class Schedule(Model):
-    """When something is done by itself. Mirrors `v1ClusterFeatureSchedule`."""
+    """The schedule of a recurring backup or scan. Mirrors `v1ClusterFeatureSchedule`."""
 
     __slots__ = ()
 
     @property
     def cron(self) -> str:
-        """When, in cron's syntax."""
+        """The schedule, as a cron expression."""
         return self._get("cron")

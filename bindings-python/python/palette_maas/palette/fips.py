@@ -8,42 +8,42 @@ from .._model import Model
 
 
 NonFipsMode = Literal["nonFipsEnabled", "nonFipsDisabled"]
-"""Whether something that does not comply with FIPS may be used. Mirrors `v1NonFipsConfig.mode`.
+"""Whether a feature that is not FIPS-compliant is allowed. Mirrors `v1NonFipsConfig.mode`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `nonFipsEnabled`: It may.
-* `nonFipsDisabled`: It may not.
+* `nonFipsEnabled`: Non-FIPS use is allowed.
+* `nonFipsDisabled`: Non-FIPS use is not allowed.
 """
 
 
 class FipsSettings(Model):
-    """What may be used although it does not comply with FIPS. Mirrors `v1FipsSettings`."""
+    """The categories in which the tenant allows non-FIPS features. Mirrors `v1FipsSettings`."""
 
     __slots__ = ()
 
     @property
     def cluster_features(self) -> NonFipsSetting | None:
-        """Features of clusters, such as backups and scans."""
+        """Whether non-FIPS cluster features, such as backups and scans, are allowed."""
         return self._get("cluster_features")
 
     @property
     def cluster_imports(self) -> NonFipsSetting | None:
-        """The import of clusters."""
+        """Whether importing non-FIPS clusters is allowed."""
         return self._get("cluster_imports")
 
     @property
     def packs(self) -> NonFipsSetting | None:
-        """Packs."""
+        """Whether non-FIPS packs are allowed."""
         return self._get("packs")
 
 
 class NonFipsSetting(Model):
-    """Whether something that does not comply with FIPS may be used. Mirrors `v1NonFipsConfig`."""
+    """The non-FIPS setting for one category of features. Mirrors `v1NonFipsConfig`."""
 
     __slots__ = ()
 
     @property
     def mode(self) -> NonFipsMode | None:
-        """Whether it may."""
+        """Whether non-FIPS use is allowed."""
         return self._get("mode")

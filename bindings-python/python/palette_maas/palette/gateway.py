@@ -13,28 +13,28 @@ from .._native import List, Secret, WaitProgress
 
 
 class Gateway(Model):
-    """A private cloud gateway. Mirrors `v1Overlord`."""
+    """A Private Cloud Gateway (PCG), which connects Palette to a MAAS region. Mirrors `v1Overlord`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name, uid, annotations."""
+        """The gateway's metadata, including its name, UID and annotations."""
         return self._get("metadata")
 
     @property
     def spec(self) -> GatewaySpec:
-        """What it is."""
+        """The specification of the gateway."""
         return self._get("spec")
 
     @property
     def status(self) -> GatewayStatus:
-        """How it is."""
+        """The current status of the gateway."""
         return self._get("status")
 
     @other_name
@@ -49,116 +49,119 @@ class Gateway(Model):
 
 
 class GatewaySpec(Model):
-    """What a gateway is. Mirrors `v1OverloadSpec`."""
+    """The specification of a gateway. Mirrors `v1OverloadSpec`."""
 
     __slots__ = ()
 
     @property
     def cloud_account_uid(self) -> str:
-        """The cloud account that was made for it."""
+        """The UID of the gateway's own cloud account."""
         return self._get("cloud_account_uid")
 
     @property
     def spectro_cluster_uid(self) -> str:
-        """The cluster that it runs on; its events and profile updates are read with this uid."""
+        """The UID of the cluster that the gateway runs on. Use it to read the gateway's events and profile updates."""
         return self._get("spectro_cluster_uid")
 
     @property
     def tenant_uid(self) -> str:
-        """The tenant."""
+        """The UID of the tenant that owns the gateway."""
         return self._get("tenant_uid")
 
     @property
     def ip_address(self) -> str:
-        """Its address."""
+        """The IP address of the gateway."""
         return self._get("ip_address")
 
     @property
     def ip_pools(self) -> list[palette.IpPool]:
-        """Its pools of fixed addresses."""
+        """The gateway's pools of static IP addresses."""
         return self._get("ip_pools")
 
     @property
     def is_self_hosted(self) -> bool:
-        """Whether it runs on a cluster that the user brought."""
+        """Whether the gateway runs on an existing cluster that the user provided."""
         return self._get("is_self_hosted")
 
     @property
     def is_system(self) -> bool:
-        """Whether it belongs to Palette itself."""
+        """Whether this is a system gateway, which belongs to Palette itself."""
         return self._get("is_system")
 
 
 class GatewayStatus(Model):
-    """How a gateway is. Mirrors `v1OverloadStatus`."""
+    """The status of a gateway. Mirrors `v1OverloadStatus`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> str:
-        """A free word; `Running` is the only published one."""
+        """The state of the gateway, as a free-form string. `Running` is the only documented value."""
         return self._get("state")
 
     @property
     def is_active(self) -> bool:
-        """Whether it is connected."""
+        """Whether the gateway is connected to Palette."""
         return self._get("is_active")
 
     @property
     def is_ready(self) -> bool:
-        """Whether it is ready."""
+        """Whether the gateway is ready."""
         return self._get("is_ready")
 
     @property
     def health(self) -> palette.Health | None:
-        """Its cluster's health."""
+        """The health of the cluster that the gateway runs on."""
         return self._get("health")
 
     @property
     def notifications(self) -> PendingNotifications | None:
-        """Whether an update waits for approval."""
+        """Shows whether an update is waiting for approval."""
         return self._get("notifications")
 
     @property
     def kubectl_commands(self) -> list[str]:
-        """Commands to install it on a cluster that the user brought."""
+        """The `kubectl` commands that install a self-hosted gateway on an existing cluster."""
         return self._get("kubectl_commands")
 
 
 class PendingNotifications(Model):
-    """Whether something waits for the user. Mirrors `v1ClusterNotificationStatus`."""
+    """Shows whether a cluster or gateway has notifications that need attention. Mirrors `v1ClusterNotificationStatus`."""
 
     __slots__ = ()
 
     @property
     def is_available(self) -> bool:
-        """Whether there is a notification, e.g. of an update."""
+        """Whether a notification is pending, for example about an update."""
         return self._get("is_available")
 
     @property
     def is_template_variable_resolution_pending(self) -> bool:
-        """Whether a template's variables are being resolved."""
+        """Whether cluster template variables are still waiting to be resolved."""
         return self._get("is_template_variable_resolution_pending")
 
 
 class SelfHostedGateway(Model):
-    """A gateway that is to run on a cluster of one's own. Mirrors `v1PcgServiceKubectlCommands`."""
+    """A newly registered self-hosted gateway, with its installation commands. Mirrors `v1PcgServiceKubectlCommands`."""
 
     __slots__ = ()
 
     @property
     def kubectl_commands(self) -> list[str]:
-        """The commands to run there."""
+        """The `kubectl` commands that install the gateway on your cluster."""
         return self._get("kubectl_commands")
 
     @property
     def gateway_uid(self) -> str:
-        """The gateway's uid."""
+        """The UID of the gateway."""
         return self._get("gateway_uid")
 
 
 class GatewayHandle(Handle):
-    """One private cloud gateway, by its uid."""
+    """Operates on one Private Cloud Gateway, identified by UID or name.
+
+    Use the handle to configure, update and delete the gateway, and to validate MAAS credentials through it.
+    """
 
     __slots__ = ()
 
@@ -166,17 +169,17 @@ class GatewayHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `Gateway`."""
+        """The identifier of the `Gateway`."""
         return self._keys["uid"]
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> Gateway:
-        """The gateway.
+        """Gets the gateway.
 
-        Mirrors `GET /v1/overlords/{uid}`.
+        Calls `GET /v1/overlords/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -185,12 +188,12 @@ class GatewayHandle(Handle):
 
     @checked
     def rename(self, name: str, *, timeout: float | timedelta | None = None) -> None:
-        """Gives the gateway another name.
+        """Renames the gateway.
 
-        Mirrors `PUT /v1/overlords/{uid}/metadata`.
+        Calls `PUT /v1/overlords/{uid}/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -207,19 +210,20 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the gateway try these MAAS credentials. Nothing is stored.
+        """Validates MAAS credentials through the gateway without saving them.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/account/validate`.
+        Calls `POST /v1/overlords/maas/{uid}/account/validate`.
 
         Args:
-            endpoint: MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`.
-            api_key: The MAAS API key, `consumer:key:secret`.
-            preferred_subnets: The subnets (CIDR) whose addresses the API server's DNS name prefers, in order.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` with the gateway's reason if MAAS does not accept them.
+            `BadRequestError`, with the reason from the gateway, if MAAS rejects the credentials.
         """
         self._client.invoke("GatewayHandle.validate_account", {
             "uid": self.uid,
@@ -239,16 +243,16 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Makes the gateway's own cloud account and returns its uid.
+        """Creates the gateway's own cloud account and returns its UID.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/account`.
+        Calls `POST /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: How the gateway reaches MAAS.
-            name: The name; that of the gateway is usual.
-            share_with_projects: Whether all projects may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The MAAS endpoint and API key that the gateway uses.
+            name: The name of the cloud account. This is usually the gateway's name.
+            share_with_projects: Whether all projects can use the cloud account.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -270,15 +274,15 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes the gateway's own cloud account.
+        """Updates the gateway's own cloud account.
 
-        Mirrors `PUT /v1/overlords/maas/{uid}/account`.
+        Calls `PUT /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: How the gateway reaches MAAS. The key has to be given every time.
-            share_with_projects: Whether all projects may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The MAAS endpoint and API key that the gateway uses. Include the key in every update.
+            share_with_projects: Whether all projects can use the cloud account.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -292,12 +296,12 @@ class GatewayHandle(Handle):
 
     @checked
     def cluster_profile(self, *, timeout: float | timedelta | None = None) -> palette.ClusterProfile:
-        """The profile that a gateway's cluster is made of; its packs hold what can be set.
+        """Gets the cluster profile for the gateway's cluster. Its pack values show the settings that you can override.
 
-        Mirrors `GET /v1/overlords/maas/{uid}/clusterprofile`.
+        Calls `GET /v1/overlords/maas/{uid}/clusterprofile`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -327,30 +331,31 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Has Palette make the cluster that the gateway runs on, and returns its uid; see `GatewayHandle.wait_running`.
+        """Starts provisioning the gateway's cluster and returns its UID. Use `GatewayHandle.wait_running` to wait for
+        the result.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/cloudconfig`.
+        Calls `POST /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The DNS domain in MAAS.
-            size: The number of nodes: 1 or 3. It can grow, and never shrink.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            profiles: The gateway's profile (`GatewayHandle.cluster_profile`) with values of one's own: proxies, pod and
-                service ranges.
-            settings: How the cluster is managed.
-            zones: The availability zones in MAAS.
-            min_cpu: CPU cores that a machine must have at least; 4 are needed.
-            min_disk_gib: Disk that a machine must have at least, in GiB; 60 are needed.
-            min_memory_mib: Memory that a machine must have at least, in MiB; 8192 are needed.
-            network: The network, with fixed addresses.
-            resource_pool: The resource pool in MAAS.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The MAAS DNS domain.
+            size: The number of nodes: 1 or 3. A gateway can scale up but not down.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            profiles: The gateway's profile (see `GatewayHandle.cluster_profile`) with your own values, such as proxies
+                and the pod and service CIDRs.
+            settings: The management settings of the gateway's cluster.
+            zones: The MAAS availability zones to allocate machines from.
+            min_cpu: Minimum number of CPU cores for each machine. A gateway needs 4.
+            min_disk_gib: Minimum disk size for each machine, in GiB. A gateway needs 60.
+            min_memory_mib: Minimum memory for each machine, in MiB. A gateway needs 8192.
+            network: The network settings, for nodes with static IP addresses.
+            resource_pool: The MAAS resource pool to allocate machines from.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -399,30 +404,31 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces what the gateway's cluster is to be, e.g. after a failure or to let it grow from 1 to 3 nodes.
+        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
+        nodes.
 
-        Mirrors `PUT /v1/overlords/maas/{uid}/cloudconfig`.
+        Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The DNS domain in MAAS.
-            size: The number of nodes: 1 or 3. It can grow, and never shrink.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            profiles: The gateway's profile (`GatewayHandle.cluster_profile`) with values of one's own: proxies, pod and
-                service ranges.
-            settings: How the cluster is managed.
-            zones: The availability zones in MAAS.
-            min_cpu: CPU cores that a machine must have at least; 4 are needed.
-            min_disk_gib: Disk that a machine must have at least, in GiB; 60 are needed.
-            min_memory_mib: Memory that a machine must have at least, in MiB; 8192 are needed.
-            network: The network, with fixed addresses.
-            resource_pool: The resource pool in MAAS.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The MAAS DNS domain.
+            size: The number of nodes: 1 or 3. A gateway can scale up but not down.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            profiles: The gateway's profile (see `GatewayHandle.cluster_profile`) with your own values, such as proxies
+                and the pod and service CIDRs.
+            settings: The management settings of the gateway's cluster.
+            zones: The MAAS availability zones to allocate machines from.
+            min_cpu: Minimum number of CPU cores for each machine. A gateway needs 4.
+            min_disk_gib: Minimum disk size for each machine, in GiB. A gateway needs 60.
+            min_memory_mib: Minimum memory for each machine, in MiB. A gateway needs 8192.
+            network: The network settings, for nodes with static IP addresses.
+            resource_pool: The MAAS resource pool to allocate machines from.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -450,12 +456,12 @@ class GatewayHandle(Handle):
 
     @checked
     def reset(self, *, timeout: float | timedelta | None = None) -> None:
-        """Lets go of everything that the gateway has in MAAS, so that it can be set up again.
+        """Resets the gateway so that it can be set up again. The gateway gives up all of its resources in MAAS.
 
-        Mirrors `PUT /v1/overlords/{uid}/reset`.
+        Calls `PUT /v1/overlords/{uid}/reset`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -464,33 +470,35 @@ class GatewayHandle(Handle):
 
     @checked
     def clusters(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterSummary]:
-        """The clusters that need the gateway, in all projects that the key may see.
+        """Lists the clusters that depend on the gateway. Covers all projects that your API key can see.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("GatewayHandle.clusters", {"uid": self.uid}, timeout)
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the gateway unless clusters need it. Its own machines stay in MAAS and have to be released there.
+        """Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them
+        in MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` names the clusters that need it, and as any call.
+            `StateConflictError` if clusters depend on the gateway. The error names them.
         """
         self._client.invoke("GatewayHandle.delete", {"uid": self.uid}, timeout)
 
     @checked
     def delete_in_use(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the gateway although clusters may need it: they go on running, and Palette can no longer change them.
+        """Deletes the gateway even if clusters depend on it. Those clusters keep running, but Palette can no longer
+        change them.
 
-        Mirrors `DELETE /v1/overlords/{uid}`.
+        Calls `DELETE /v1/overlords/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -499,20 +507,20 @@ class GatewayHandle(Handle):
 
     @checked
     def updates(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterProfileTemplate]:
-        """What an update would change of the cluster that the gateway runs on; nothing if there is none.
+        """Lists the pending profile updates for the gateway's cluster. The list is empty if there are none.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("GatewayHandle.updates", {"uid": self.uid}, timeout)
 
     @checked
     def apply_updates(self, *, timeout: float | timedelta | None = None) -> int:
-        """Approves the updates that wait, and returns how many there were. The gateway may be away while they are
-        carried out; new clusters wait for it.
+        """Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
+        update, and new clusters wait until it is back.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("GatewayHandle.apply_updates", {"uid": self.uid}, timeout)
 
@@ -525,16 +533,17 @@ class GatewayHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
-        """Waits until the gateway can take on work: running, connected and ready.
+        """Waits until the gateway is running, connected and ready.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `TimeoutError` with what was last seen, `CancelledError`, and as any call.
+            `TimeoutError`, with the last observed state, if the wait times out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("GatewayHandle.wait_running", {
             "uid": self.uid,
@@ -545,7 +554,10 @@ class GatewayHandle(Handle):
 
 
 class AsyncGatewayHandle(Handle):
-    """One private cloud gateway, by its uid."""
+    """Operates on one Private Cloud Gateway, identified by UID or name.
+
+    Use the handle to configure, update and delete the gateway, and to validate MAAS credentials through it.
+    """
 
     __slots__ = ()
 
@@ -553,17 +565,17 @@ class AsyncGatewayHandle(Handle):
 
     @property
     def uid(self) -> str:
-        """The key of the `Gateway`."""
+        """The identifier of the `Gateway`."""
         return self._keys["uid"]
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> Gateway:
-        """The gateway.
+        """Gets the gateway.
 
-        Mirrors `GET /v1/overlords/{uid}`.
+        Calls `GET /v1/overlords/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -572,12 +584,12 @@ class AsyncGatewayHandle(Handle):
 
     @checked
     async def rename(self, name: str, *, timeout: float | timedelta | None = None) -> None:
-        """Gives the gateway another name.
+        """Renames the gateway.
 
-        Mirrors `PUT /v1/overlords/{uid}/metadata`.
+        Calls `PUT /v1/overlords/{uid}/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -594,19 +606,20 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the gateway try these MAAS credentials. Nothing is stored.
+        """Validates MAAS credentials through the gateway without saving them.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/account/validate`.
+        Calls `POST /v1/overlords/maas/{uid}/account/validate`.
 
         Args:
-            endpoint: MAAS's own endpoint, e.g. `http://10.11.12.13:5240/MAAS`.
-            api_key: The MAAS API key, `consumer:key:secret`.
-            preferred_subnets: The subnets (CIDR) whose addresses the API server's DNS name prefers, in order.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` with the gateway's reason if MAAS does not accept them.
+            `BadRequestError`, with the reason from the gateway, if MAAS rejects the credentials.
         """
         await self._client.invoke("GatewayHandle.validate_account", {
             "uid": self.uid,
@@ -626,16 +639,16 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Makes the gateway's own cloud account and returns its uid.
+        """Creates the gateway's own cloud account and returns its UID.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/account`.
+        Calls `POST /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: How the gateway reaches MAAS.
-            name: The name; that of the gateway is usual.
-            share_with_projects: Whether all projects may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The MAAS endpoint and API key that the gateway uses.
+            name: The name of the cloud account. This is usually the gateway's name.
+            share_with_projects: Whether all projects can use the cloud account.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -657,15 +670,15 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes the gateway's own cloud account.
+        """Updates the gateway's own cloud account.
 
-        Mirrors `PUT /v1/overlords/maas/{uid}/account`.
+        Calls `PUT /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: How the gateway reaches MAAS. The key has to be given every time.
-            share_with_projects: Whether all projects may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            credentials: The MAAS endpoint and API key that the gateway uses. Include the key in every update.
+            share_with_projects: Whether all projects can use the cloud account.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -679,12 +692,12 @@ class AsyncGatewayHandle(Handle):
 
     @checked
     async def cluster_profile(self, *, timeout: float | timedelta | None = None) -> palette.ClusterProfile:
-        """The profile that a gateway's cluster is made of; its packs hold what can be set.
+        """Gets the cluster profile for the gateway's cluster. Its pack values show the settings that you can override.
 
-        Mirrors `GET /v1/overlords/maas/{uid}/clusterprofile`.
+        Calls `GET /v1/overlords/maas/{uid}/clusterprofile`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -714,30 +727,31 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Has Palette make the cluster that the gateway runs on, and returns its uid; see `GatewayHandle.wait_running`.
+        """Starts provisioning the gateway's cluster and returns its UID. Use `GatewayHandle.wait_running` to wait for
+        the result.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/cloudconfig`.
+        Calls `POST /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The DNS domain in MAAS.
-            size: The number of nodes: 1 or 3. It can grow, and never shrink.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            profiles: The gateway's profile (`GatewayHandle.cluster_profile`) with values of one's own: proxies, pod and
-                service ranges.
-            settings: How the cluster is managed.
-            zones: The availability zones in MAAS.
-            min_cpu: CPU cores that a machine must have at least; 4 are needed.
-            min_disk_gib: Disk that a machine must have at least, in GiB; 60 are needed.
-            min_memory_mib: Memory that a machine must have at least, in MiB; 8192 are needed.
-            network: The network, with fixed addresses.
-            resource_pool: The resource pool in MAAS.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The MAAS DNS domain.
+            size: The number of nodes: 1 or 3. A gateway can scale up but not down.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            profiles: The gateway's profile (see `GatewayHandle.cluster_profile`) with your own values, such as proxies
+                and the pod and service CIDRs.
+            settings: The management settings of the gateway's cluster.
+            zones: The MAAS availability zones to allocate machines from.
+            min_cpu: Minimum number of CPU cores for each machine. A gateway needs 4.
+            min_disk_gib: Minimum disk size for each machine, in GiB. A gateway needs 60.
+            min_memory_mib: Minimum memory for each machine, in MiB. A gateway needs 8192.
+            network: The network settings, for nodes with static IP addresses.
+            resource_pool: The MAAS resource pool to allocate machines from.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -786,30 +800,31 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces what the gateway's cluster is to be, e.g. after a failure or to let it grow from 1 to 3 nodes.
+        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
+        nodes.
 
-        Mirrors `PUT /v1/overlords/maas/{uid}/cloudconfig`.
+        Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The DNS domain in MAAS.
-            size: The number of nodes: 1 or 3. It can grow, and never shrink.
-            enable_lxd_vm: Whether the nodes are made hosts of LXD machines.
-            ntp_servers: NTP servers in place of the image's.
-            ssh_keys: SSH keys of the user `spectro`.
-            static_ip: Whether nodes have fixed addresses.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            profiles: The gateway's profile (`GatewayHandle.cluster_profile`) with values of one's own: proxies, pod and
-                service ranges.
-            settings: How the cluster is managed.
-            zones: The availability zones in MAAS.
-            min_cpu: CPU cores that a machine must have at least; 4 are needed.
-            min_disk_gib: Disk that a machine must have at least, in GiB; 60 are needed.
-            min_memory_mib: Memory that a machine must have at least, in MiB; 8192 are needed.
-            network: The network, with fixed addresses.
-            resource_pool: The resource pool in MAAS.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            domain: The MAAS DNS domain.
+            size: The number of nodes: 1 or 3. A gateway can scale up but not down.
+            enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
+            ntp_servers: NTP servers that override those in the OS image.
+            ssh_keys: The SSH public keys to install for the `spectro` user on each node.
+            static_ip: Whether nodes get static IP addresses.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            profiles: The gateway's profile (see `GatewayHandle.cluster_profile`) with your own values, such as proxies
+                and the pod and service CIDRs.
+            settings: The management settings of the gateway's cluster.
+            zones: The MAAS availability zones to allocate machines from.
+            min_cpu: Minimum number of CPU cores for each machine. A gateway needs 4.
+            min_disk_gib: Minimum disk size for each machine, in GiB. A gateway needs 60.
+            min_memory_mib: Minimum memory for each machine, in MiB. A gateway needs 8192.
+            network: The network settings, for nodes with static IP addresses.
+            resource_pool: The MAAS resource pool to allocate machines from.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -837,12 +852,12 @@ class AsyncGatewayHandle(Handle):
 
     @checked
     async def reset(self, *, timeout: float | timedelta | None = None) -> None:
-        """Lets go of everything that the gateway has in MAAS, so that it can be set up again.
+        """Resets the gateway so that it can be set up again. The gateway gives up all of its resources in MAAS.
 
-        Mirrors `PUT /v1/overlords/{uid}/reset`.
+        Calls `PUT /v1/overlords/{uid}/reset`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -851,33 +866,35 @@ class AsyncGatewayHandle(Handle):
 
     @checked
     async def clusters(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterSummary]:
-        """The clusters that need the gateway, in all projects that the key may see.
+        """Lists the clusters that depend on the gateway. Covers all projects that your API key can see.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("GatewayHandle.clusters", {"uid": self.uid}, timeout)
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the gateway unless clusters need it. Its own machines stay in MAAS and have to be released there.
+        """Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them
+        in MAAS.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` names the clusters that need it, and as any call.
+            `StateConflictError` if clusters depend on the gateway. The error names them.
         """
         await self._client.invoke("GatewayHandle.delete", {"uid": self.uid}, timeout)
 
     @checked
     async def delete_in_use(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the gateway although clusters may need it: they go on running, and Palette can no longer change them.
+        """Deletes the gateway even if clusters depend on it. Those clusters keep running, but Palette can no longer
+        change them.
 
-        Mirrors `DELETE /v1/overlords/{uid}`.
+        Calls `DELETE /v1/overlords/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -886,20 +903,20 @@ class AsyncGatewayHandle(Handle):
 
     @checked
     async def updates(self, *, timeout: float | timedelta | None = None) -> list[palette.ClusterProfileTemplate]:
-        """What an update would change of the cluster that the gateway runs on; nothing if there is none.
+        """Lists the pending profile updates for the gateway's cluster. The list is empty if there are none.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("GatewayHandle.updates", {"uid": self.uid}, timeout)
 
     @checked
     async def apply_updates(self, *, timeout: float | timedelta | None = None) -> int:
-        """Approves the updates that wait, and returns how many there were. The gateway may be away while they are
-        carried out; new clusters wait for it.
+        """Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
+        update, and new clusters wait until it is back.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("GatewayHandle.apply_updates", {"uid": self.uid}, timeout)
 
@@ -912,17 +929,18 @@ class AsyncGatewayHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
-        """Waits until the gateway can take on work: running, connected and ready.
+        """Waits until the gateway is running, connected and ready.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `TimeoutError` with what was last seen, `CancelledError`, and as any call.
+            `TimeoutError`, with the last observed state, if the wait times out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("GatewayHandle.wait_running", {
             "uid": self.uid,
@@ -933,29 +951,29 @@ class AsyncGatewayHandle(Handle):
 
 
 class Gateways(Calls):
-    """The tenant's private cloud gateways."""
+    """Lists, registers and migrates the tenant's Private Cloud Gateways."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Gateway]:
-        """All of them.
+        """Lists all gateways.
 
-        Mirrors `GET /v1/overlords`.
+        Calls `GET /v1/overlords`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Gateways.list", {}, timeout)
 
     @checked
     def get(self, uid: str | Gateway, *, timeout: float | timedelta | None = None) -> Gateway:
-        """One gateway, by its uid or its name.
+        """Gets a gateway by UID or name.
 
-        Mirrors `GET /v1/overlords/{uid}`.
+        Calls `GET /v1/overlords/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -964,35 +982,36 @@ class Gateways(Calls):
 
     @checked
     def find(self, name: str, *, timeout: float | timedelta | None = None) -> Gateway:
-        """The one with exactly this name.
+        """Finds a gateway by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a gateway with this name.
         """
         return self._client.invoke("Gateways.find", {"name": name}, timeout)
 
     @checked
     def pairing_code(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """A code with which a new gateway joins the tenant. It is a secret.
+        """Gets a pairing code for registering a new gateway with the tenant. The code is a secret.
 
-        Mirrors `GET /v1/overlords/pairing/code`.
+        Calls `GET /v1/overlords/pairing/code`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Gateways.pairing_code", {}, timeout)
 
     @checked
     def manifest(self, pairing_code: str | Secret[str], *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """What to apply to a cluster (`kubectl apply -f`) that then becomes a gateway: YAML with secrets in it.
+        """Gets the manifest that installs a gateway on a cluster. Apply it with `kubectl apply -f`. The YAML contains
+        secrets.
 
-        Mirrors `GET /v1/overlords/maas/manifest`.
+        Calls `GET /v1/overlords/maas/manifest`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Gateways.manifest", {"pairing_code": pairing_code}, timeout)
 
@@ -1005,15 +1024,15 @@ class Gateways(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> SelfHostedGateway:
-        """Announces a gateway that is to run on a cluster of one's own, and answers what to run there.
+        """Registers a self-hosted gateway and returns the commands that install it on your cluster.
 
-        Mirrors `POST /v1/pcg/selfHosted`.
+        Calls `POST /v1/pcg/selfHosted`.
 
         Args:
-            cloud_type: The cloud that it is for, e.g. `maas`.
+            cloud_type: The cloud type that the gateway serves, such as `maas`.
             name: The gateway's name.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Gateways.create_self_hosted", {
             "cloud_type": cloud_type,
@@ -1029,42 +1048,42 @@ class Gateways(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Hands all clusters and accounts of one gateway to another. It cannot be undone.
+        """Moves all clusters and cloud accounts from one gateway to another. This cannot be undone.
 
-        Both must run, and reach the same MAAS.
+        Both gateways must be running and connected to the same MAAS.
 
-        Mirrors `POST /v1/overlords/migrate`.
+        Calls `POST /v1/overlords/migrate`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Gateways.migrate", {"source": source, "target": target}, timeout)
 
 
 class AsyncGateways(Calls):
-    """The tenant's private cloud gateways."""
+    """Lists, registers and migrates the tenant's Private Cloud Gateways."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Gateway]:
-        """All of them.
+        """Lists all gateways.
 
-        Mirrors `GET /v1/overlords`.
+        Calls `GET /v1/overlords`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Gateways.list", {}, timeout)
 
     @checked
     async def get(self, uid: str | Gateway, *, timeout: float | timedelta | None = None) -> Gateway:
-        """One gateway, by its uid or its name.
+        """Gets a gateway by UID or name.
 
-        Mirrors `GET /v1/overlords/{uid}`.
+        Calls `GET /v1/overlords/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such gateway.
@@ -1073,24 +1092,24 @@ class AsyncGateways(Calls):
 
     @checked
     async def find(self, name: str, *, timeout: float | timedelta | None = None) -> Gateway:
-        """The one with exactly this name.
+        """Finds a gateway by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a gateway with this name.
         """
         return await self._client.invoke("Gateways.find", {"name": name}, timeout)
 
     @checked
     async def pairing_code(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
-        """A code with which a new gateway joins the tenant. It is a secret.
+        """Gets a pairing code for registering a new gateway with the tenant. The code is a secret.
 
-        Mirrors `GET /v1/overlords/pairing/code`.
+        Calls `GET /v1/overlords/pairing/code`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Gateways.pairing_code", {}, timeout)
 
@@ -1101,12 +1120,13 @@ class AsyncGateways(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Secret[str]:
-        """What to apply to a cluster (`kubectl apply -f`) that then becomes a gateway: YAML with secrets in it.
+        """Gets the manifest that installs a gateway on a cluster. Apply it with `kubectl apply -f`. The YAML contains
+        secrets.
 
-        Mirrors `GET /v1/overlords/maas/manifest`.
+        Calls `GET /v1/overlords/maas/manifest`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Gateways.manifest", {"pairing_code": pairing_code}, timeout)
 
@@ -1119,15 +1139,15 @@ class AsyncGateways(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> SelfHostedGateway:
-        """Announces a gateway that is to run on a cluster of one's own, and answers what to run there.
+        """Registers a self-hosted gateway and returns the commands that install it on your cluster.
 
-        Mirrors `POST /v1/pcg/selfHosted`.
+        Calls `POST /v1/pcg/selfHosted`.
 
         Args:
-            cloud_type: The cloud that it is for, e.g. `maas`.
+            cloud_type: The cloud type that the gateway serves, such as `maas`.
             name: The gateway's name.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Gateways.create_self_hosted", {
             "cloud_type": cloud_type,
@@ -1143,13 +1163,13 @@ class AsyncGateways(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Hands all clusters and accounts of one gateway to another. It cannot be undone.
+        """Moves all clusters and cloud accounts from one gateway to another. This cannot be undone.
 
-        Both must run, and reach the same MAAS.
+        Both gateways must be running and connected to the same MAAS.
 
-        Mirrors `POST /v1/overlords/migrate`.
+        Calls `POST /v1/overlords/migrate`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Gateways.migrate", {"source": source, "target": target}, timeout)

@@ -9,49 +9,49 @@ from .._model import Model, other_name
 
 
 class Health(Model):
-    """How a cluster or a gateway feels. Mirrors `v1SpectroClusterHealthStatus`."""
+    """The health of a cluster or gateway. Mirrors `v1SpectroClusterHealthStatus`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> str:
-        """`Healthy` or `UnHealthy`, in varying spelling; absent while it is being provisioned."""
+        """The health state: `Healthy` or `UnHealthy`, in varying capitalization. Absent during provisioning."""
         return self._get("state")
 
     @property
     def conditions(self) -> list[HealthCondition]:
-        """What is wrong."""
+        """The problems that affect health."""
         return self._get("conditions")
 
     @property
     def last_heart_beat_timestamp(self) -> datetime | None:
-        """When its agent last reported."""
+        """When the Palette agent last sent a heartbeat."""
         return self._get("last_heart_beat_timestamp")
 
     @property
     def agent_version(self) -> str:
-        """The agent's version."""
+        """The version of the Palette agent."""
         return self._get("agent_version")
 
 
 class HealthCondition(Model):
-    """One thing that is wrong. Mirrors `v1SpectroClusterHealthCondition`."""
+    """A problem that affects the health of a cluster or gateway. Mirrors `v1SpectroClusterHealthCondition`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """What it is about."""
+        """The type of the problem."""
         return self._get("kind")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def related_object(self) -> palette.Reference | None:
-        """Whom it concerns."""
+        """The object that has the problem."""
         return self._get("related_object")
 
     @other_name

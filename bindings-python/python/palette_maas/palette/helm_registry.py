@@ -15,55 +15,55 @@ from .._typing import NotRequired, TypedDict
 
 
 RegistryScope = Literal["system", "tenant", "all"]
-"""Whose registries are meant.
+"""The scope of the registries to list.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `system`: Palette's own.
-* `tenant`: The tenant's.
-* `all`: Both.
+* `system`: Only Palette's system registries.
+* `tenant`: Only the tenant's registries.
+* `all`: Both system and tenant registries.
 """
 
 
 class HelmChartOptions(TypedDict):
-    """A Helm chart. Mirrors `v1HelmChartOption`."""
+    """A Helm chart to synchronize from a registry. Mirrors `v1HelmChartOption`."""
 
     name: NotRequired[str]
-    """The name."""
+    """The name of the Helm chart."""
     version: NotRequired[str]
-    """The version."""
+    """The version of the Helm chart."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class HelmRegistry(Model):
-    """A registry of Helm charts. Mirrors `v1HelmRegistry`."""
+    """A Helm chart registry. Mirrors `v1HelmRegistry`."""
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The Helm registry's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> HelmRegistrySpec:
-        """What it consists of."""
+        """The specification of the Helm registry."""
         return self._get("spec")
 
     @property
     def status(self) -> HelmRegistryStatus:
-        """How it is."""
+        """The current status of the Helm registry."""
         return self._get("status")
 
     @other_name
@@ -78,70 +78,70 @@ class HelmRegistry(Model):
 
 
 class HelmRegistrySpec(Model):
-    """Where a registry of Helm charts is. Mirrors `v1HelmRegistrySpec`."""
+    """The endpoint and credentials of a Helm registry. Mirrors `v1HelmRegistrySpec`."""
 
     __slots__ = ()
 
     @property
     def auth(self) -> palette.RegistryAuth | None:
-        """How to log in."""
+        """The authentication settings for the registry."""
         return self._get("auth")
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint URL of the registry."""
         return self._get("endpoint")
 
     @property
     def is_private(self) -> bool:
-        """Whether a log-in is needed."""
+        """Whether the registry requires authentication."""
         return self._get("is_private")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the Helm registry."""
         return self._get("name")
 
     @property
     def registry_uid(self) -> str:
-        """The registry's uid."""
+        """The UID of the registry."""
         return self._get("registry_uid")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the Helm registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
 
 class HelmRegistryStatus(Model):
-    """How far a registry of Helm charts has been read. Mirrors `v1HelmRegistryStatus`."""
+    """The synchronization status of a Helm registry. Mirrors `v1HelmRegistryStatus`."""
 
     __slots__ = ()
 
     @property
     def sync(self) -> palette.RegistrySync | None:
-        """How far it has been read."""
+        """The synchronization status of the registry."""
         return self._get("sync")
 
 
 class HelmRegistrySummary(Model):
-    """A registry of Helm charts in a list. Mirrors `v1HelmRegistrySummary`."""
+    """A summary of a Helm registry, as returned by list calls. Mirrors `v1HelmRegistrySummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The Helm registry's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> HelmRegistrySummarySpec:
-        """What it consists of."""
+        """The specification of the Helm registry."""
         return self._get("spec")
 
     @property
     def status(self) -> RegistrySummaryStatus:
-        """How it is."""
+        """The current status of the Helm registry."""
         return self._get("status")
 
     @other_name
@@ -156,39 +156,39 @@ class HelmRegistrySummary(Model):
 
 
 class HelmRegistrySummarySpec(Model):
-    """Where a listed registry of Helm charts is. Mirrors `v1HelmRegistrySpecSummary`."""
+    """The endpoint and scope in a Helm registry summary. Mirrors `v1HelmRegistrySpecSummary`."""
 
     __slots__ = ()
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint URL of the registry."""
         return self._get("endpoint")
 
     @property
     def is_private(self) -> bool:
-        """Whether a log-in is needed."""
+        """Whether the registry requires authentication."""
         return self._get("is_private")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the Helm registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
 
 class RegistrySummaryStatus(Model):
-    """How far a listed registry has been read. Mirrors `v1HelmRegistryStatusSummary`."""
+    """The synchronization status in a registry summary. Mirrors `v1HelmRegistryStatusSummary`."""
 
     __slots__ = ()
 
     @property
     def sync(self) -> palette.RegistrySync | None:
-        """How far it has been read."""
+        """The synchronization status of the registry."""
         return self._get("sync")
 
 
 class HelmRegistries(Calls):
-    """Registries of Helm charts."""
+    """Manages Helm chart registries."""
 
     __slots__ = ()
 
@@ -203,17 +203,18 @@ class HelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[HelmRegistry]:
-        """All of them, page by page.
+        """Lists the Helm registries, one page at a time.
 
-        Mirrors `GET /v1/registries/helm`.
+        Calls `GET /v1/registries/helm`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "HelmRegistries.list", {
             "filters": filters,
@@ -234,17 +235,18 @@ class HelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[HelmRegistrySummary]:
-        """All of them at a glance, page by page.
+        """Lists summaries of the Helm registries, one page at a time.
 
-        Mirrors `GET /v1/registries/helm/summary`.
+        Calls `GET /v1/registries/helm/summary`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "HelmRegistries.summaries", {
             "filters": filters,
@@ -261,12 +263,12 @@ class HelmRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> HelmRegistry:
-        """One registry.
+        """Gets a Helm registry.
 
-        Mirrors `GET /v1/registries/helm/{uid}`.
+        Calls `GET /v1/registries/helm/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -284,17 +286,17 @@ class HelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the server try a registry. Nothing is stored.
+        """Validates a registry's endpoint and credentials without saving them.
 
-        Mirrors `POST /v1/registries/helm/validate`.
+        Calls `POST /v1/registries/helm/validate`.
 
         Args:
-            auth: How to log in.
-            endpoint: The address.
-            is_private: Whether a log-in is needed.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            is_private: Whether the registry requires authentication.
+            scope: The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("HelmRegistries.validate", {
             "auth": auth,
@@ -320,22 +322,22 @@ class HelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a registry and returns its uid.
+        """Adds a registry and returns its UID.
 
-        Mirrors `POST /v1/registries/helm`.
+        Calls `POST /v1/registries/helm`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            charts: The charts to read; all if there are none.
-            skip_sync: Whether the charts are not read yet.
-            is_private: Whether a log-in is needed.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Helm registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the Helm registry.
+            labels: The labels of the Helm registry. The Palette console shows them as tags.
+            charts: The charts to synchronize. Empty means all charts.
+            skip_sync: Whether to skip the initial synchronization of charts.
+            is_private: Whether the registry requires authentication.
+            scope: The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("HelmRegistries.create", {
             "annotations": annotations,
@@ -367,18 +369,18 @@ class HelmRegistries(Calls):
     ) -> None:
         """Replaces a registry's settings.
 
-        Mirrors `PUT /v1/registries/helm/{uid}`.
+        Calls `PUT /v1/registries/helm/{uid}`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            is_private: Whether a log-in is needed.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Helm registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the Helm registry.
+            labels: The labels of the Helm registry. The Palette console shows them as tags.
+            is_private: Whether the registry requires authentication.
+            scope: The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -404,10 +406,10 @@ class HelmRegistries(Calls):
     ) -> None:
         """Removes a registry.
 
-        Mirrors `DELETE /v1/registries/helm/{uid}`.
+        Calls `DELETE /v1/registries/helm/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -421,12 +423,12 @@ class HelmRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the charts read again; see `HelmRegistries.wait_synced`.
+        """Starts synchronizing the registry's charts. Use `HelmRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/helm/{uid}/sync`.
+        Calls `POST /v1/registries/helm/{uid}/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -440,12 +442,12 @@ class HelmRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the charts have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/helm/{uid}/sync/status`.
+        Calls `GET /v1/registries/helm/{uid}/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -462,16 +464,18 @@ class HelmRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("HelmRegistries.wait_synced", {
             "uid": uid,
@@ -482,7 +486,7 @@ class HelmRegistries(Calls):
 
 
 class AsyncHelmRegistries(Calls):
-    """Registries of Helm charts."""
+    """Manages Helm chart registries."""
 
     __slots__ = ()
 
@@ -497,17 +501,18 @@ class AsyncHelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[HelmRegistry]:
-        """All of them, page by page.
+        """Lists the Helm registries, one page at a time.
 
-        Mirrors `GET /v1/registries/helm`.
+        Calls `GET /v1/registries/helm`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "HelmRegistries.list", {
             "filters": filters,
@@ -528,17 +533,18 @@ class AsyncHelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[HelmRegistrySummary]:
-        """All of them at a glance, page by page.
+        """Lists summaries of the Helm registries, one page at a time.
 
-        Mirrors `GET /v1/registries/helm/summary`.
+        Calls `GET /v1/registries/helm/summary`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "HelmRegistries.summaries", {
             "filters": filters,
@@ -555,12 +561,12 @@ class AsyncHelmRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> HelmRegistry:
-        """One registry.
+        """Gets a Helm registry.
 
-        Mirrors `GET /v1/registries/helm/{uid}`.
+        Calls `GET /v1/registries/helm/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -578,17 +584,17 @@ class AsyncHelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the server try a registry. Nothing is stored.
+        """Validates a registry's endpoint and credentials without saving them.
 
-        Mirrors `POST /v1/registries/helm/validate`.
+        Calls `POST /v1/registries/helm/validate`.
 
         Args:
-            auth: How to log in.
-            endpoint: The address.
-            is_private: Whether a log-in is needed.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            is_private: Whether the registry requires authentication.
+            scope: The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("HelmRegistries.validate", {
             "auth": auth,
@@ -614,22 +620,22 @@ class AsyncHelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a registry and returns its uid.
+        """Adds a registry and returns its UID.
 
-        Mirrors `POST /v1/registries/helm`.
+        Calls `POST /v1/registries/helm`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            charts: The charts to read; all if there are none.
-            skip_sync: Whether the charts are not read yet.
-            is_private: Whether a log-in is needed.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Helm registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the Helm registry.
+            labels: The labels of the Helm registry. The Palette console shows them as tags.
+            charts: The charts to synchronize. Empty means all charts.
+            skip_sync: Whether to skip the initial synchronization of charts.
+            is_private: Whether the registry requires authentication.
+            scope: The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("HelmRegistries.create", {
             "annotations": annotations,
@@ -661,18 +667,18 @@ class AsyncHelmRegistries(Calls):
     ) -> None:
         """Replaces a registry's settings.
 
-        Mirrors `PUT /v1/registries/helm/{uid}`.
+        Calls `PUT /v1/registries/helm/{uid}`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            is_private: Whether a log-in is needed.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Helm registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the Helm registry.
+            labels: The labels of the Helm registry. The Palette console shows them as tags.
+            is_private: Whether the registry requires authentication.
+            scope: The scope that owns the Helm registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -698,10 +704,10 @@ class AsyncHelmRegistries(Calls):
     ) -> None:
         """Removes a registry.
 
-        Mirrors `DELETE /v1/registries/helm/{uid}`.
+        Calls `DELETE /v1/registries/helm/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -715,12 +721,12 @@ class AsyncHelmRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the charts read again; see `HelmRegistries.wait_synced`.
+        """Starts synchronizing the registry's charts. Use `HelmRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/helm/{uid}/sync`.
+        Calls `POST /v1/registries/helm/{uid}/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -734,12 +740,12 @@ class AsyncHelmRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the charts have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/helm/{uid}/sync/status`.
+        Calls `GET /v1/registries/helm/{uid}/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such helm registry.
@@ -756,17 +762,19 @@ class AsyncHelmRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("HelmRegistries.wait_synced", {
             "uid": uid,

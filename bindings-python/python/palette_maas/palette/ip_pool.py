@@ -13,23 +13,23 @@ from .._native import List
 
 
 class IpPool(Model):
-    """A pool of fixed addresses. Mirrors `v1IpPoolEntity`."""
+    """A pool of static IP addresses that a gateway assigns to nodes. Mirrors `v1IpPoolEntity`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The IP pool's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> IpPoolSpec:
-        """What it consists of."""
+        """The specification of the IP pool."""
         return self._get("spec")
 
     @property
     def status(self) -> IpPoolStatus:
-        """Which of its addresses are taken."""
+        """The allocated and available addresses of the pool."""
         return self._get("status")
 
     @other_name
@@ -44,106 +44,106 @@ class IpPool(Model):
 
 
 class IpPoolSpec(Model):
-    """What a pool of addresses consists of. Mirrors `v1IpPoolEntity.spec`."""
+    """The specification of an IP pool. Mirrors `v1IpPoolEntity.spec`."""
 
     __slots__ = ()
 
     @property
     def pool(self) -> IpRange | None:
-        """The addresses."""
+        """The address range and network settings of the pool."""
         return self._get("pool")
 
     @property
     def gateway_uid(self) -> str:
-        """The gateway's uid."""
+        """The UID of the gateway."""
         return self._get("gateway_uid")
 
     @property
     def restrict_to_single_cluster(self) -> bool:
-        """Whether only one cluster may use it."""
+        """Whether the IP pool is restricted to a single cluster."""
         return self._get("restrict_to_single_cluster")
 
 
 class IpPoolStatus(Model):
-    """Which addresses of a pool are taken. Mirrors `v1IpPoolStatus`."""
+    """The allocated and available addresses of an IP pool. Mirrors `v1IpPoolStatus`."""
 
     __slots__ = ()
 
     @property
     def allotted_ips(self) -> list[str]:
-        """The addresses that are taken."""
+        """The IP addresses that are allocated."""
         return self._get("allotted_ips")
 
     @property
     def associated_clusters(self) -> list[str]:
-        """The uids of the clusters that use it."""
+        """The UIDs of the clusters that use the pool."""
         return self._get("associated_clusters")
 
     @property
     def available_ips(self) -> list[str]:
-        """The addresses that are free."""
+        """The IP addresses that are available."""
         return self._get("available_ips")
 
     @property
     def in_use(self) -> bool:
-        """Whether anything uses it."""
+        """Whether the pool is in use."""
         return self._get("in_use")
 
 
 class IpRange(Model):
-    """A range of addresses, or a whole network. Mirrors `v1Pool`."""
+    """A range of IP addresses or a whole subnet, with its network settings. Mirrors `v1Pool`."""
 
     __slots__ = ()
 
     @property
     def end(self) -> str:
-        """The last address."""
+        """The last IP address of the range."""
         return self._get("end")
 
     @property
     def gateway(self) -> str:
-        """The network's gateway."""
+        """The IP address of the network's default gateway."""
         return self._get("gateway")
 
     @property
     def nameserver(self) -> NameServers | None:
-        """The DNS servers."""
+        """The DNS servers for the nodes."""
         return self._get("nameserver")
 
     @property
     def prefix(self) -> int:
-        """The length of the network's prefix, e.g. 24."""
+        """The network prefix length, such as 24."""
         return self._get("prefix")
 
     @property
     def start(self) -> str:
-        """The first address."""
+        """The first IP address of the range."""
         return self._get("start")
 
     @property
     def subnet(self) -> str:
-        """The network (CIDR), in place of a range."""
+        """The subnet CIDR. An alternative to `start` and `end`."""
         return self._get("subnet")
 
 
 class NameServers(Model):
-    """DNS servers. Mirrors `v1Nameserver`."""
+    """DNS servers and search domains. Mirrors `v1Nameserver`."""
 
     __slots__ = ()
 
     @property
     def addresses(self) -> list[str]:
-        """The addresses."""
+        """The IP addresses of the DNS servers."""
         return self._get("addresses")
 
     @property
     def search(self) -> list[str]:
-        """The search domains."""
+        """The DNS search domains."""
         return self._get("search")
 
 
 class IpPools(Handle):
-    """The pools of fixed addresses of one gateway."""
+    """Manages the static IP pools of one gateway."""
 
     __slots__ = ()
 
@@ -151,17 +151,17 @@ class IpPools(Handle):
 
     @property
     def gateway_uid(self) -> str:
-        """The key of the `Gateway`."""
+        """The identifier of the `Gateway`."""
         return self._keys["gateway_uid"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[IpPool]:
-        """All of them.
+        """Lists all IP pools.
 
-        Mirrors `GET /v1/overlords/maas/{uid}/pools`.
+        Calls `GET /v1/overlords/maas/{uid}/pools`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.
@@ -186,24 +186,24 @@ class IpPools(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a pool and returns its uid.
+        """Creates an IP pool and returns its UID.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/pools`.
+        Calls `POST /v1/overlords/maas/{uid}/pools`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            end: The last address.
-            gateway: The network's gateway.
-            name_servers: The DNS servers.
-            search_domains: The search domains.
-            prefix: The length of the network's prefix, e.g. 24.
-            start: The first address.
-            subnet: The network (CIDR), in place of a range.
-            restrict_to_single_cluster: Whether only one cluster may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the IP pool.
+            annotations: The annotations of the IP pool.
+            labels: The labels of the IP pool. The Palette console shows them as tags.
+            end: The last IP address of the range.
+            gateway: The IP address of the network's default gateway.
+            name_servers: The DNS servers for the nodes.
+            search_domains: The DNS search domains.
+            prefix: The network prefix length, such as 24.
+            start: The first IP address of the range.
+            subnet: The subnet CIDR. An alternative to `start` and `end`.
+            restrict_to_single_cluster: Whether the IP pool is restricted to a single cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.
@@ -243,24 +243,24 @@ class IpPools(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a pool.
+        """Replaces an IP pool.
 
-        Mirrors `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
+        Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            end: The last address.
-            gateway: The network's gateway.
-            name_servers: The DNS servers.
-            search_domains: The search domains.
-            prefix: The length of the network's prefix, e.g. 24.
-            start: The first address.
-            subnet: The network (CIDR), in place of a range.
-            restrict_to_single_cluster: Whether only one cluster may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the IP pool.
+            annotations: The annotations of the IP pool.
+            labels: The labels of the IP pool. The Palette console shows them as tags.
+            end: The last IP address of the range.
+            gateway: The IP address of the network's default gateway.
+            name_servers: The DNS servers for the nodes.
+            search_domains: The DNS search domains.
+            prefix: The network prefix length, such as 24.
+            start: The first IP address of the range.
+            subnet: The subnet CIDR. An alternative to `start` and `end`.
+            restrict_to_single_cluster: Whether the IP pool is restricted to a single cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.
@@ -286,10 +286,10 @@ class IpPools(Handle):
     def delete(self, uid: str | IpPool, *, timeout: float | timedelta | None = None) -> None:
         """Deletes a pool that no cluster uses.
 
-        Mirrors `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
+        Calls `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.
@@ -298,7 +298,7 @@ class IpPools(Handle):
 
 
 class AsyncIpPools(Handle):
-    """The pools of fixed addresses of one gateway."""
+    """Manages the static IP pools of one gateway."""
 
     __slots__ = ()
 
@@ -306,17 +306,17 @@ class AsyncIpPools(Handle):
 
     @property
     def gateway_uid(self) -> str:
-        """The key of the `Gateway`."""
+        """The identifier of the `Gateway`."""
         return self._keys["gateway_uid"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[IpPool]:
-        """All of them.
+        """Lists all IP pools.
 
-        Mirrors `GET /v1/overlords/maas/{uid}/pools`.
+        Calls `GET /v1/overlords/maas/{uid}/pools`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.
@@ -341,24 +341,24 @@ class AsyncIpPools(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a pool and returns its uid.
+        """Creates an IP pool and returns its UID.
 
-        Mirrors `POST /v1/overlords/maas/{uid}/pools`.
+        Calls `POST /v1/overlords/maas/{uid}/pools`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            end: The last address.
-            gateway: The network's gateway.
-            name_servers: The DNS servers.
-            search_domains: The search domains.
-            prefix: The length of the network's prefix, e.g. 24.
-            start: The first address.
-            subnet: The network (CIDR), in place of a range.
-            restrict_to_single_cluster: Whether only one cluster may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the IP pool.
+            annotations: The annotations of the IP pool.
+            labels: The labels of the IP pool. The Palette console shows them as tags.
+            end: The last IP address of the range.
+            gateway: The IP address of the network's default gateway.
+            name_servers: The DNS servers for the nodes.
+            search_domains: The DNS search domains.
+            prefix: The network prefix length, such as 24.
+            start: The first IP address of the range.
+            subnet: The subnet CIDR. An alternative to `start` and `end`.
+            restrict_to_single_cluster: Whether the IP pool is restricted to a single cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.
@@ -398,24 +398,24 @@ class AsyncIpPools(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a pool.
+        """Replaces an IP pool.
 
-        Mirrors `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
+        Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            end: The last address.
-            gateway: The network's gateway.
-            name_servers: The DNS servers.
-            search_domains: The search domains.
-            prefix: The length of the network's prefix, e.g. 24.
-            start: The first address.
-            subnet: The network (CIDR), in place of a range.
-            restrict_to_single_cluster: Whether only one cluster may use it.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the IP pool.
+            annotations: The annotations of the IP pool.
+            labels: The labels of the IP pool. The Palette console shows them as tags.
+            end: The last IP address of the range.
+            gateway: The IP address of the network's default gateway.
+            name_servers: The DNS servers for the nodes.
+            search_domains: The DNS search domains.
+            prefix: The network prefix length, such as 24.
+            start: The first IP address of the range.
+            subnet: The subnet CIDR. An alternative to `start` and `end`.
+            restrict_to_single_cluster: Whether the IP pool is restricted to a single cluster.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.
@@ -441,10 +441,10 @@ class AsyncIpPools(Handle):
     async def delete(self, uid: str | IpPool, *, timeout: float | timedelta | None = None) -> None:
         """Deletes a pool that no cluster uses.
 
-        Mirrors `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
+        Calls `DELETE /v1/overlords/maas/{uid}/pools/{poolUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ip pool.

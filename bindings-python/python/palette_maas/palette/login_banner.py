@@ -7,21 +7,21 @@ from .._model import Model
 
 
 class LoginBanner(Model):
-    """What users must accept before they log in. Mirrors `v1LoginBannerSettings`."""
+    """A banner that users must accept before they log in. Mirrors `v1LoginBannerSettings`."""
 
     __slots__ = ()
 
     @property
     def is_enabled(self) -> bool:
-        """Whether it is shown."""
+        """Whether the login banner is shown."""
         return self._get("is_enabled")
 
     @property
     def title(self) -> str:
-        """The title."""
+        """The title of the login banner."""
         return self._get("title")
 
     @property
     def message(self) -> str:
-        """The text."""
+        """The text of the login banner."""
         return self._get("message")

@@ -13,7 +13,7 @@ class MaasDomain(Model):
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the MAAS domain."""
         return self._get("name")
 
 
@@ -24,12 +24,12 @@ class MaasResourcePool(Model):
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the MAAS resource pool."""
         return self._get("description")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the MAAS resource pool."""
         return self._get("name")
 
 
@@ -40,22 +40,22 @@ class MaasSubnet(Model):
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The MAAS ID of the subnet."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the MAAS subnet."""
         return self._get("name")
 
     @property
     def space(self) -> str:
-        """The space."""
+        """The MAAS space that contains the subnet."""
         return self._get("space")
 
     @property
     def vlan(self) -> MaasVlan | None:
-        """The VLAN."""
+        """The VLAN that the subnet is on."""
         return self._get("vlan")
 
 
@@ -66,27 +66,27 @@ class MaasTag(Model):
 
     @property
     def comment(self) -> str:
-        """A comment."""
+        """A comment on the tag."""
         return self._get("comment")
 
     @property
     def definition(self) -> str:
-        """The definition (XPath)."""
+        """The `XPath` expression that applies the tag automatically."""
         return self._get("definition")
 
     @property
     def kernel_opts(self) -> str:
-        """Kernel options."""
+        """The kernel command-line options for machines with this tag."""
         return self._get("kernel_opts")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the MAAS tag."""
         return self._get("name")
 
     @property
     def resource_uri(self) -> str:
-        """The path in MAAS's own API."""
+        """The path of the tag in the MAAS API."""
         return self._get("resource_uri")
 
 
@@ -97,17 +97,17 @@ class MaasVlan(Model):
 
     @property
     def fabric(self) -> str:
-        """The fabric."""
+        """The fabric that contains the VLAN."""
         return self._get("fabric")
 
     @property
     def id(self) -> int:
-        """The number."""
+        """The MAAS ID of the VLAN."""
         return self._get("id")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the MAAS VLAN."""
         return self._get("name")
 
 
@@ -118,10 +118,10 @@ class MaasZone(Model):
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the MAAS zone."""
         return self._get("description")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the MAAS zone."""
         return self._get("name")

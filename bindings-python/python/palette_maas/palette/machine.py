@@ -10,52 +10,54 @@ from .._model import Model, other_name
 
 
 MachineState = Literal["Pending", "Provisioning", "Provisioned", "Running", "Deleting", "Deleted", "Failed", "Unknown"]
-"""Where a machine is. Mirrors `v1CloudMachineStatus.instanceState`.
+"""The lifecycle state of a machine in Palette. Mirrors `v1CloudMachineStatus.instanceState`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Pending`: Asked for.
-* `Provisioning`: Being deployed.
-* `Provisioned`: Deployed.
-* `Running`: A node of the cluster.
-* `Deleting`: Being released.
-* `Deleted`: Released.
-* `Failed`: Failed.
-* `Unknown`: Not known.
+* `Pending`: The machine has been requested.
+* `Provisioning`: The machine is being deployed.
+* `Provisioned`: The machine has been deployed.
+* `Running`: The machine has joined the cluster as a node.
+* `Deleting`: The machine is being released.
+* `Deleted`: The machine has been released.
+* `Failed`: The machine has failed.
+* `Unknown`: The state of the machine is unknown.
 """
 
 
 class Machine(Model):
-    """A machine of a node pool. Mirrors `v1MaasMachine`.
+    """A machine in a node pool.
 
-    It carries no system id of MAAS: the two are joined by `spec.hostname`.
+    Palette does not report the MAAS system ID. Use `spec.hostname` to find the machine in MAAS.
+
+    Mirrors `v1MaasMachine`.
     """
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The machine's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> MachineSpec:
-        """What it is."""
+        """The specification of the machine."""
         return self._get("spec")
 
     @property
     def status(self) -> MachineStatus:
-        """How it is."""
+        """The current status of the machine."""
         return self._get("status")
 
     @other_name
@@ -70,18 +72,18 @@ class Machine(Model):
 
 
 class MachineAddress(Model):
-    """An address. Mirrors `v1MachineAddress`."""
+    """An IP address of a machine. Mirrors `v1MachineAddress`."""
 
     __slots__ = ()
 
     @property
     def address(self) -> str:
-        """The address."""
+        """The IP address."""
         return self._get("address")
 
     @property
     def kind(self) -> str:
-        """`InternalIP` or `ExternalIP`."""
+        """The address type: `InternalIP` or `ExternalIP`."""
         return self._get("kind")
 
     @other_name
@@ -97,7 +99,7 @@ class MachineHealth(Model):
 
     @property
     def state(self) -> str:
-        """A free word."""
+        """The health state of the node, as a free-form string from Palette."""
         return self._get("state")
 
     @property
@@ -107,33 +109,33 @@ class MachineHealth(Model):
 
     @property
     def last_heart_beat_timestamp(self) -> datetime | None:
-        """When it last reported."""
+        """When the node last sent a heartbeat."""
         return self._get("last_heart_beat_timestamp")
 
 
 class MachineHealthCondition(Model):
-    """A condition of a node. Mirrors `v1MachineHealthCondition`."""
+    """A Kubernetes node condition. Mirrors `v1MachineHealthCondition`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """What it is about, e.g. `DiskPressure`."""
+        """The condition type, such as `DiskPressure`."""
         return self._get("kind")
 
     @property
     def status(self) -> str:
-        """`True`, `False` or `Unknown`."""
+        """The status of the condition: `True`, `False` or `Unknown`."""
         return self._get("status")
 
     @property
     def reason(self) -> str:
-        """One word for why."""
+        """A short machine-readable reason for the condition."""
         return self._get("reason")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @other_name
@@ -143,75 +145,75 @@ class MachineHealthCondition(Model):
 
 
 class MachineNic(Model):
-    """A network interface. Mirrors `v1MaasNic`."""
+    """A network interface of a machine. Mirrors `v1MaasNic`."""
 
     __slots__ = ()
 
     @property
     def index(self) -> int:
-        """Its number."""
+        """The index of the interface."""
         return self._get("index")
 
     @property
     def private_ips(self) -> list[str]:
-        """Private addresses."""
+        """The private IP addresses of the interface."""
         return self._get("private_ips")
 
     @property
     def public_ip(self) -> str:
-        """The public address."""
+        """The public IP address of the interface."""
         return self._get("public_ip")
 
 
 class MachineSpec(Model):
-    """What a machine is. Mirrors `v1MaasMachineSpec`."""
+    """The hostname, zone and network interfaces of a machine. Mirrors `v1MaasMachineSpec`."""
 
     __slots__ = ()
 
     @property
     def hostname(self) -> str:
-        """The host name, as in MAAS."""
+        """The MAAS hostname of the machine."""
         return self._get("hostname")
 
     @property
     def az(self) -> str:
-        """The availability zone."""
+        """The availability zone of the machine."""
         return self._get("az")
 
     @property
     def nics(self) -> list[MachineNic]:
-        """The network interfaces."""
+        """The network interfaces of the machine."""
         return self._get("nics")
 
     @property
     def machine_metadata(self) -> palette.Metadata | None:
-        """When it was created in the cloud."""
+        """Metadata from the cloud provider, including when the machine was created."""
         return self._get("machine_metadata")
 
 
 class MachineStatus(Model):
-    """How a machine is. Mirrors `v1CloudMachineStatus`."""
+    """The status of a machine. Mirrors `v1CloudMachineStatus`."""
 
     __slots__ = ()
 
     @property
     def instance_state(self) -> MachineState | None:
-        """Where it is."""
+        """The lifecycle state of the machine."""
         return self._get("instance_state")
 
     @property
     def instance_state_last_update(self) -> datetime | None:
-        """When that last changed."""
+        """When the lifecycle state last changed."""
         return self._get("instance_state_last_update")
 
     @property
     def ready(self) -> bool:
-        """Whether it is ready."""
+        """Whether the machine is ready."""
         return self._get("ready")
 
     @property
     def addresses(self) -> list[MachineAddress]:
-        """Addresses."""
+        """The IP addresses of the machine."""
         return self._get("addresses")
 
     @property
@@ -221,37 +223,37 @@ class MachineStatus(Model):
 
     @property
     def maintenance_status(self) -> MaintenanceStatus | None:
-        """Whether it is being drained."""
+        """The status of the most recent cordon or uncordon operation."""
         return self._get("maintenance_status")
 
 
 class MaintenanceStatus(Model):
-    """Whether a node is being drained. Mirrors `v1MachineMaintenanceStatus`."""
+    """The status of a cordon or uncordon operation on a node. Mirrors `v1MachineMaintenanceStatus`."""
 
     __slots__ = ()
 
     @property
     def action(self) -> str:
-        """`cordon` or `uncordon`."""
+        """The operation: `cordon` or `uncordon`."""
         return self._get("action")
 
     @property
     def state(self) -> str:
-        """`Initiated`, `InProgress`, `Completed` or `Failed`."""
+        """The state of the operation: `Initiated`, `InProgress`, `Completed` or `Failed`."""
         return self._get("state")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
 
 class PoolMachines(Model):
-    """The machines of a pool. Mirrors `v1MachineUids`."""
+    """The UIDs of the machines in one node pool. Mirrors `v1MachineUids`."""
 
     __slots__ = ()
 
     @property
     def uids(self) -> list[str]:
-        """The machines' uids."""
+        """The UIDs of the machines."""
         return self._get("uids")

@@ -13,34 +13,34 @@ from .._typing import NotRequired, TypedDict
 
 
 class Macro(Model):
-    """A value that profiles refer to by name. Mirrors `v1Macro`."""
+    """A macro: a named value that cluster profiles can reference. Mirrors `v1Macro`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the macro."""
         return self._get("name")
 
     @property
     def value(self) -> str:
-        """The value."""
+        """The value of the macro."""
         return self._get("value")
 
 
 class MacroOptions(TypedDict):
-    """A value that profiles refer to by name. Mirrors `v1Macro`."""
+    """A macro: a named value that cluster profiles can reference. Mirrors `v1Macro`."""
 
     name: str
-    """The name."""
+    """The name of the macro."""
     value: NotRequired[str]
-    """The value."""
+    """The value of the macro."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ProjectMacros(Handle):
-    """The macros of one project."""
+    """Manages the macros of one project."""
 
     __slots__ = ()
 
@@ -48,17 +48,17 @@ class ProjectMacros(Handle):
 
     @property
     def project_uid(self) -> str:
-        """The key of the `Project`."""
+        """The identifier of the `Project`."""
         return self._keys["project_uid"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[Macro]:
-        """All of them.
+        """Lists all project macros.
 
-        Mirrors `GET /v1/projects/{uid}/macros`.
+        Calls `GET /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -74,10 +74,10 @@ class ProjectMacros(Handle):
     ) -> None:
         """Adds macros.
 
-        Mirrors `POST /v1/projects/{uid}/macros`.
+        Calls `POST /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -91,12 +91,12 @@ class ProjectMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes macros; others stay.
+        """Updates the given macros. Other macros are kept.
 
-        Mirrors `PATCH /v1/projects/{uid}/macros`.
+        Calls `PATCH /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -110,12 +110,12 @@ class ProjectMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only macros.
+        """Replaces all macros with the given list.
 
-        Mirrors `PUT /v1/projects/{uid}/macros`.
+        Calls `PUT /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -131,10 +131,10 @@ class ProjectMacros(Handle):
     ) -> None:
         """Removes macros.
 
-        Mirrors `DELETE /v1/projects/{uid}/macros`.
+        Calls `DELETE /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -143,7 +143,7 @@ class ProjectMacros(Handle):
 
 
 class AsyncProjectMacros(Handle):
-    """The macros of one project."""
+    """Manages the macros of one project."""
 
     __slots__ = ()
 
@@ -151,17 +151,17 @@ class AsyncProjectMacros(Handle):
 
     @property
     def project_uid(self) -> str:
-        """The key of the `Project`."""
+        """The identifier of the `Project`."""
         return self._keys["project_uid"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[Macro]:
-        """All of them.
+        """Lists all project macros.
 
-        Mirrors `GET /v1/projects/{uid}/macros`.
+        Calls `GET /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -177,10 +177,10 @@ class AsyncProjectMacros(Handle):
     ) -> None:
         """Adds macros.
 
-        Mirrors `POST /v1/projects/{uid}/macros`.
+        Calls `POST /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -194,12 +194,12 @@ class AsyncProjectMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes macros; others stay.
+        """Updates the given macros. Other macros are kept.
 
-        Mirrors `PATCH /v1/projects/{uid}/macros`.
+        Calls `PATCH /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -213,12 +213,12 @@ class AsyncProjectMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only macros.
+        """Replaces all macros with the given list.
 
-        Mirrors `PUT /v1/projects/{uid}/macros`.
+        Calls `PUT /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -234,10 +234,10 @@ class AsyncProjectMacros(Handle):
     ) -> None:
         """Removes macros.
 
-        Mirrors `DELETE /v1/projects/{uid}/macros`.
+        Calls `DELETE /v1/projects/{uid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project macro.
@@ -246,7 +246,7 @@ class AsyncProjectMacros(Handle):
 
 
 class TenantMacros(Handle):
-    """The macros of the tenant."""
+    """Manages the macros of the tenant."""
 
     __slots__ = ()
 
@@ -254,17 +254,17 @@ class TenantMacros(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[Macro]:
-        """All of them.
+        """Lists all tenant macros.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/macros`.
+        Calls `GET /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -280,10 +280,10 @@ class TenantMacros(Handle):
     ) -> None:
         """Adds macros.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/macros`.
+        Calls `POST /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -297,12 +297,12 @@ class TenantMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes macros; others stay.
+        """Updates the given macros. Other macros are kept.
 
-        Mirrors `PATCH /v1/tenants/{tenantUid}/macros`.
+        Calls `PATCH /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -316,12 +316,12 @@ class TenantMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only macros.
+        """Replaces all macros with the given list.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/macros`.
+        Calls `PUT /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -337,10 +337,10 @@ class TenantMacros(Handle):
     ) -> None:
         """Removes macros.
 
-        Mirrors `DELETE /v1/tenants/{tenantUid}/macros`.
+        Calls `DELETE /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -349,7 +349,7 @@ class TenantMacros(Handle):
 
 
 class AsyncTenantMacros(Handle):
-    """The macros of the tenant."""
+    """Manages the macros of the tenant."""
 
     __slots__ = ()
 
@@ -357,17 +357,17 @@ class AsyncTenantMacros(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> builtins.list[Macro]:
-        """All of them.
+        """Lists all tenant macros.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/macros`.
+        Calls `GET /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -383,10 +383,10 @@ class AsyncTenantMacros(Handle):
     ) -> None:
         """Adds macros.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/macros`.
+        Calls `POST /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -400,12 +400,12 @@ class AsyncTenantMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes macros; others stay.
+        """Updates the given macros. Other macros are kept.
 
-        Mirrors `PATCH /v1/tenants/{tenantUid}/macros`.
+        Calls `PATCH /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -419,12 +419,12 @@ class AsyncTenantMacros(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only macros.
+        """Replaces all macros with the given list.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/macros`.
+        Calls `PUT /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.
@@ -440,10 +440,10 @@ class AsyncTenantMacros(Handle):
     ) -> None:
         """Removes macros.
 
-        Mirrors `DELETE /v1/tenants/{tenantUid}/macros`.
+        Calls `DELETE /v1/tenants/{tenantUid}/macros`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant macro.

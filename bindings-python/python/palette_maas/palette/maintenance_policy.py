@@ -15,18 +15,18 @@ from .._typing import NotRequired, TypedDict
 
 
 class MaintenancePolicy(Model):
-    """When clusters are changed. Mirrors `v1SpcPolicyEntity`."""
+    """A maintenance policy, which defines when a template's clusters can be updated. Mirrors `v1SpcPolicyEntity`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The maintenance policy's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> MaintenancePolicySpec:
-        """What it consists of."""
+        """The specification of the maintenance policy."""
         return self._get("spec")
 
     @other_name
@@ -41,34 +41,34 @@ class MaintenancePolicy(Model):
 
 
 class MaintenancePolicySpec(Model):
-    """The windows in which clusters are changed. Mirrors `v1SpcPolicySpec`."""
+    """The maintenance windows of a policy. Mirrors `v1SpcPolicySpec`."""
 
     __slots__ = ()
 
     @property
     def windows(self) -> list[MaintenanceWindow]:
-        """The windows."""
+        """The maintenance windows of the policy."""
         return self._get("windows")
 
 
 class MaintenancePolicySummary(Model):
-    """A maintenance policy in a list. Mirrors `v1SpcPolicySummary`."""
+    """A summary of a maintenance policy, as returned by list calls. Mirrors `v1SpcPolicySummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The maintenance policy's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> MaintenancePolicySummarySpec:
-        """What it consists of."""
+        """The specification of the maintenance policy."""
         return self._get("spec")
 
     @property
     def status(self) -> MaintenancePolicySummaryStatus:
-        """How it is."""
+        """The current status of the maintenance policy."""
         return self._get("status")
 
     @other_name
@@ -83,84 +83,84 @@ class MaintenancePolicySummary(Model):
 
 
 class MaintenancePolicySummarySpec(Model):
-    """What a listed policy is. Mirrors `v1SpcPolicySummary.spec`."""
+    """The policy kind in a maintenance policy summary. Mirrors `v1SpcPolicySummary.spec`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The kind of policy, such as `maintenance`."""
         return self._get("kind")
 
 
 class MaintenancePolicySummaryStatus(Model):
-    """Where a listed policy is in use. Mirrors `v1SpcPolicyStatusSummary`."""
+    """The cluster templates that use a maintenance policy. Mirrors `v1SpcPolicyStatusSummary`."""
 
     __slots__ = ()
 
     @property
     def in_use_cluster_templates(self) -> list[TemplateUse]:
-        """The cluster templates that use it."""
+        """The cluster templates that use the maintenance policy."""
         return self._get("in_use_cluster_templates")
 
 
 class MaintenanceWindow(Model):
-    """A window in which clusters are changed. Mirrors `v1Schedule`."""
+    """A recurring maintenance window during which clusters can be updated. Mirrors `v1Schedule`."""
 
     __slots__ = ()
 
     @property
     def hours(self) -> int:
-        """How long it lasts, in hours."""
+        """The duration of the window, in hours."""
         return self._get("hours")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the maintenance window."""
         return self._get("name")
 
     @property
     def start(self) -> str:
-        """When it begins, in cron's syntax."""
+        """The start of the window, as a cron expression."""
         return self._get("start")
 
 
 class MaintenanceWindowOptions(TypedDict):
-    """A window in which clusters are changed. Mirrors `v1Schedule`."""
+    """A recurring maintenance window during which clusters can be updated. Mirrors `v1Schedule`."""
 
     hours: int
-    """How long it lasts, in hours."""
+    """The duration of the window, in hours."""
     name: str
-    """The name."""
+    """The name of the maintenance window."""
     start: str
-    """When it begins, in cron's syntax."""
+    """The start of the window, as a cron expression."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class TemplateUse(Model):
-    """A cluster template that uses something. Mirrors `v1ObjectStateEntity`."""
+    """A cluster template that uses a maintenance policy. Mirrors `v1ObjectStateEntity`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the cluster template."""
         return self._get("name")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the cluster template, as a free-form string from Palette."""
         return self._get("state")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the cluster template."""
         return self._get("uid")
 
 
 class MaintenancePolicies(Calls):
-    """Maintenance policies."""
+    """Manages maintenance policies."""
 
     __slots__ = ()
 
@@ -174,16 +174,16 @@ class MaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[MaintenancePolicySummary]:
-        """All of them, page by page.
+        """Lists the maintenance policies, one page at a time.
 
-        Mirrors `POST /v1/dashboard/spcPolicies`.
+        Calls `POST /v1/dashboard/spcPolicies`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            tags: With one of these tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            tags: Only results that have one of these tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "MaintenancePolicies.list", {
             "name": name,
@@ -199,12 +199,12 @@ class MaintenancePolicies(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> MaintenancePolicy:
-        """One policy.
+        """Gets a maintenance policy.
 
-        Mirrors `GET /v1/spcPolicies/maintenance/{uid}`.
+        Calls `GET /v1/spcPolicies/maintenance/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such maintenance policy.
@@ -222,17 +222,17 @@ class MaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a policy and returns its uid.
+        """Creates a maintenance policy and returns its UID.
 
-        Mirrors `POST /v1/spcPolicies/maintenance`.
+        Calls `POST /v1/spcPolicies/maintenance`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            windows: The windows.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the maintenance policy.
+            annotations: The annotations of the maintenance policy.
+            labels: The labels of the maintenance policy. The Palette console shows them as tags.
+            windows: The maintenance windows of the policy.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("MaintenancePolicies.create", {
             "annotations": annotations,
@@ -254,17 +254,17 @@ class MaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a policy.
+        """Replaces a maintenance policy.
 
-        Mirrors `PUT /v1/spcPolicies/maintenance/{uid}`.
+        Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            windows: The windows.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the maintenance policy.
+            annotations: The annotations of the maintenance policy.
+            labels: The labels of the maintenance policy. The Palette console shows them as tags.
+            windows: The maintenance windows of the policy.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such maintenance policy.
@@ -285,12 +285,12 @@ class MaintenancePolicies(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a policy.
+        """Deletes a maintenance policy.
 
-        Mirrors `DELETE /v1/spcPolicies/{uid}`.
+        Calls `DELETE /v1/spcPolicies/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such maintenance policy.
@@ -299,7 +299,7 @@ class MaintenancePolicies(Calls):
 
 
 class AsyncMaintenancePolicies(Calls):
-    """Maintenance policies."""
+    """Manages maintenance policies."""
 
     __slots__ = ()
 
@@ -313,16 +313,16 @@ class AsyncMaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[MaintenancePolicySummary]:
-        """All of them, page by page.
+        """Lists the maintenance policies, one page at a time.
 
-        Mirrors `POST /v1/dashboard/spcPolicies`.
+        Calls `POST /v1/dashboard/spcPolicies`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            tags: With one of these tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            tags: Only results that have one of these tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "MaintenancePolicies.list", {
             "name": name,
@@ -338,12 +338,12 @@ class AsyncMaintenancePolicies(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> MaintenancePolicy:
-        """One policy.
+        """Gets a maintenance policy.
 
-        Mirrors `GET /v1/spcPolicies/maintenance/{uid}`.
+        Calls `GET /v1/spcPolicies/maintenance/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such maintenance policy.
@@ -361,17 +361,17 @@ class AsyncMaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a policy and returns its uid.
+        """Creates a maintenance policy and returns its UID.
 
-        Mirrors `POST /v1/spcPolicies/maintenance`.
+        Calls `POST /v1/spcPolicies/maintenance`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            windows: The windows.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the maintenance policy.
+            annotations: The annotations of the maintenance policy.
+            labels: The labels of the maintenance policy. The Palette console shows them as tags.
+            windows: The maintenance windows of the policy.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("MaintenancePolicies.create", {
             "annotations": annotations,
@@ -393,17 +393,17 @@ class AsyncMaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a policy.
+        """Replaces a maintenance policy.
 
-        Mirrors `PUT /v1/spcPolicies/maintenance/{uid}`.
+        Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            windows: The windows.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the maintenance policy.
+            annotations: The annotations of the maintenance policy.
+            labels: The labels of the maintenance policy. The Palette console shows them as tags.
+            windows: The maintenance windows of the policy.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such maintenance policy.
@@ -424,12 +424,12 @@ class AsyncMaintenancePolicies(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a policy.
+        """Deletes a maintenance policy.
 
-        Mirrors `DELETE /v1/spcPolicies/{uid}`.
+        Calls `DELETE /v1/spcPolicies/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such maintenance policy.

@@ -8,41 +8,43 @@ from .._model import Model, other_name
 
 
 class Condition(Model):
-    """One step of provisioning or one statement about an object. Mirrors `v1ClusterCondition`.
+    """A status condition of a resource, such as one provisioning step.
 
-    A condition that is false may still become true: Palette tries for ever.
+    A false condition can still become true, because Palette retries indefinitely.
+
+    Mirrors `v1ClusterCondition`.
     """
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """What it is about, e.g. `ControlPlaneNodeAdditionDone`."""
+        """The condition type, such as `ControlPlaneNodeAdditionDone`."""
         return self._get("kind")
 
     @property
     def status(self) -> str:
-        """`True`, `False` or `Unknown`."""
+        """The status of the condition: `True`, `False` or `Unknown`."""
         return self._get("status")
 
     @property
     def reason(self) -> str:
-        """One word for why."""
+        """A short machine-readable reason for the condition."""
         return self._get("reason")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def last_probe_time(self) -> datetime | None:
-        """When it was last looked at."""
+        """When the condition was last checked."""
         return self._get("last_probe_time")
 
     @property
     def last_transition_time(self) -> datetime | None:
-        """When its status last changed."""
+        """When the status of the condition last changed."""
         return self._get("last_transition_time")
 
     @other_name
@@ -52,43 +54,43 @@ class Condition(Model):
 
 
 class Metadata(Model):
-    """Metadata of a stored resource. Mirrors `v1ObjectMeta`."""
+    """The metadata of a Palette resource: its name, UID, labels, annotations and timestamps. Mirrors `v1ObjectMeta`."""
 
     __slots__ = ()
 
     @property
     def uid(self) -> str:
-        """Unique in space and time."""
+        """The unique identifier of the resource."""
         return self._get("uid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the resource."""
         return self._get("name")
 
     @property
     def labels(self) -> dict[str, str]:
-        """Labels; the console shows them as tags."""
+        """The labels of the resource. The Palette console shows them as tags."""
         return self._get("labels")
 
     @property
     def annotations(self) -> dict[str, str]:
-        """Annotations: scope, project, owner, permissions, gateway."""
+        """The annotations of the resource, which record its scope, project, owner, permissions and gateway."""
         return self._get("annotations")
 
     @property
     def creation_timestamp(self) -> datetime | None:
-        """When it was created."""
+        """When the resource was created."""
         return self._get("creation_timestamp")
 
     @property
     def deletion_timestamp(self) -> datetime | None:
-        """When its deletion was asked for."""
+        """When deletion of the resource was requested."""
         return self._get("deletion_timestamp")
 
     @property
     def last_modified_timestamp(self) -> datetime | None:
-        """When it last changed."""
+        """When the resource was last modified."""
         return self._get("last_modified_timestamp")
 
 
@@ -99,15 +101,15 @@ class Reference(Model):
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the referenced object."""
         return self._get("uid")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the referenced object."""
         return self._get("name")
 
     @property
     def kind(self) -> str:
-        """What it is, e.g. `spectrocluster`."""
+        """The kind of the referenced resource, such as `spectrocluster`."""
         return self._get("kind")

@@ -8,55 +8,57 @@ from .._model import Model, other_name
 
 
 class GpuLimit(Model):
-    """GPUs that a namespace may use. Mirrors `v1GpuConfig`."""
+    """The GPU limit for a namespace. Mirrors `v1GpuConfig`."""
 
     __slots__ = ()
 
     @property
     def limit(self) -> int:
-        """The most; -1 means no limit."""
+        """Maximum number of GPUs. -1 means no limit."""
         return self._get("limit")
 
     @property
     def provider(self) -> str:
-        """The maker."""
+        """The GPU vendor."""
         return self._get("provider")
 
 
 class Namespace(Model):
-    """A namespace that is there. Mirrors `v1ClusterNamespace`."""
+    """A namespace that exists on a cluster. Mirrors `v1ClusterNamespace`."""
 
     __slots__ = ()
 
     @property
     def namespace(self) -> str:
-        """The name."""
+        """The name of the namespace."""
         return self._get("namespace")
 
     @property
     def pvc_count(self) -> float:
-        """The number of volumes that it claims."""
+        """The number of persistent volume claims in the namespace."""
         return self._get("pvc_count")
 
 
 class NamespaceLimits(Model):
-    """What a namespace, or all whose names fit, may use. Mirrors `v1ClusterNamespaceResource`."""
+    """The resource quota for a namespace, or for all namespaces that match a pattern. Mirrors
+    `v1ClusterNamespaceResource`.
+    """
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The quota's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> NamespaceSpec:
-        """What it may use."""
+        """The resource quota and the namespaces that it applies to."""
         return self._get("spec")
 
     @property
     def status(self) -> palette.ResourceStatus:
-        """Whether it could be set up."""
+        """Any errors from applying the quota."""
         return self._get("status")
 
     @other_name
@@ -71,28 +73,28 @@ class NamespaceLimits(Model):
 
 
 class NamespaceResources(Model):
-    """What a namespace may use. Mirrors `v1ClusterNamespaceResourceAllocation`."""
+    """The CPU, memory and GPU limits for a namespace. Mirrors `v1ClusterNamespaceResourceAllocation`."""
 
     __slots__ = ()
 
     @property
     def cpu_cores(self) -> float:
-        """CPU cores."""
+        """Maximum number of CPU cores."""
         return self._get("cpu_cores")
 
     @property
     def gpu(self) -> GpuLimit | None:
-        """GPUs."""
+        """The GPU limit."""
         return self._get("gpu")
 
     @property
     def memory_mib(self) -> float:
-        """Memory, in MiB."""
+        """Maximum memory, in MiB."""
         return self._get("memory_mib")
 
 
 class NamespaceSpec(Model):
-    """Which namespaces are meant, and what they may use. Mirrors `v1ClusterNamespaceSpec`."""
+    """A resource quota and the namespaces that it applies to. Mirrors `v1ClusterNamespaceSpec`."""
 
     __slots__ = ()
 
@@ -103,10 +105,10 @@ class NamespaceSpec(Model):
 
     @property
     def related_object(self) -> palette.Reference | None:
-        """What it belongs to."""
+        """The resource that the namespace belongs to."""
         return self._get("related_object")
 
     @property
     def resources(self) -> NamespaceResources | None:
-        """What they may use."""
+        """The CPU, memory and GPU limits."""
         return self._get("resources")

@@ -16,227 +16,229 @@ from . import _by_hand
 
 
 Architecture = Literal["amd64", "arm64"]
-"""A processor architecture. Mirrors `v1ArchType`.
+"""A CPU architecture. Mirrors `v1ArchType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `amd64`: x86-64.
-* `arm64`: ARM, 64 bits.
+* `amd64`: The 64-bit x86 architecture.
+* `arm64`: The 64-bit ARM architecture.
 """
 
 
 SkipKubernetesUpgrade = Literal["enabled", "disabled"]
-"""Whether a worker pool may stay on an older Kubernetes. Mirrors `skipK8sUpgrade`.
+"""Whether a worker pool skips Kubernetes upgrades. Mirrors `skipK8sUpgrade`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `enabled`: The pool stays as it is.
-* `disabled`: The pool follows the control plane.
+* `enabled`: The pool keeps its current Kubernetes version.
+* `disabled`: The pool is upgraded together with the control plane.
 """
 
 
 TaintEffect = Literal["NoSchedule", "PreferNoSchedule", "NoExecute"]
-"""What a taint does. Mirrors `v1Taint.effect`.
+"""The effect of a Kubernetes taint. Mirrors `v1Taint.effect`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `NoSchedule`: No new pods.
-* `PreferNoSchedule`: Preferably no new pods.
-* `NoExecute`: No pods.
+* `NoSchedule`: New pods are not scheduled on the node unless they tolerate the taint.
+* `PreferNoSchedule`: The scheduler avoids the node for pods that do not tolerate the taint.
+* `NoExecute`: Pods that do not tolerate the taint are evicted and are not scheduled on the node.
 """
 
 
 UpdateStrategyType = Literal["RollingUpdateScaleOut", "RollingUpdateScaleIn", "OverrideScaling"]
-"""How the nodes of a pool are replaced. Mirrors `v1UpdateStrategy.type`.
+"""The rolling update strategy of a node pool. Mirrors `v1UpdateStrategy.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `RollingUpdateScaleOut`: Expand first: one more node, then one less. Needs a spare machine.
-* `RollingUpdateScaleIn`: Contract first: one node less, then one more.
-* `OverrideScaling`: As `max_surge` and `max_unavailable` say.
+* `RollingUpdateScaleOut`: Expand First: adds a new node before removing an old one. Requires a spare machine.
+* `RollingUpdateScaleIn`: Contract First: removes an old node before adding a new one.
+* `OverrideScaling`: A custom strategy that uses `max_surge` and `max_unavailable`.
 """
 
 
 class InstanceType(Model):
-    """What a machine must have at least. Mirrors `v1MaasInstanceType`."""
+    """The minimum CPU, memory and disk that a machine must have. Mirrors `v1MaasInstanceType`."""
 
     __slots__ = ()
 
     @property
     def min_cpu(self) -> int | None:
-        """CPU cores."""
+        """Minimum number of CPU cores."""
         return self._get("min_cpu")
 
     @property
     def min_memory_mib(self) -> int | None:
-        """Memory, in MiB."""
+        """Minimum memory, in MiB."""
         return self._get("min_memory_mib")
 
     @property
     def min_disk_gib(self) -> int | None:
-        """Disk, in GiB."""
+        """Minimum disk size, in GiB."""
         return self._get("min_disk_gib")
 
 
 class NetworkAddresses(Model):
-    """The addresses that the nodes of a pool get. Mirrors `v1IPPool`."""
+    """The address ranges and network settings for the nodes of a pool. Mirrors `v1IPPool`."""
 
     __slots__ = ()
 
     @property
     def gateway(self) -> str:
-        """The network's gateway."""
+        """The IP address of the network's default gateway."""
         return self._get("gateway")
 
     @property
     def nameserver(self) -> palette.NameServers | None:
-        """The DNS servers."""
+        """The DNS servers for the nodes."""
         return self._get("nameserver")
 
     @property
     def pools(self) -> list[palette.IpRange]:
-        """The ranges."""
+        """The IP address ranges."""
         return self._get("pools")
 
     @property
     def prefix(self) -> int:
-        """The length of the network's prefix, e.g. 24."""
+        """The network prefix length, such as 24."""
         return self._get("prefix")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the IP pool."""
         return self._get("uid")
 
 
 class NodePool(_by_hand.NodePool):
-    """A node pool as it is. Mirrors `v1MaasMachinePoolConfig`."""
+    """The current configuration of a node pool: a group of nodes with the same role and machine requirements. Mirrors
+    `v1MaasMachinePoolConfig`.
+    """
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name; unique in the cluster."""
+        """The name of the node pool. Unique within the cluster."""
         return self._get("name")
 
     @property
     def size(self) -> int:
-        """The number of nodes that it is to have."""
+        """The desired number of nodes."""
         return self._get("size")
 
     @property
     def min_size(self) -> int | None:
-        """The least nodes, for autoscaling."""
+        """Minimum number of nodes when autoscaling."""
         return self._get("min_size")
 
     @property
     def max_size(self) -> int | None:
-        """The most nodes, for autoscaling."""
+        """Maximum number of nodes when autoscaling."""
         return self._get("max_size")
 
     @property
     def is_control_plane(self) -> bool:
-        """Whether its nodes are the control plane."""
+        """Whether this is the control plane pool."""
         return self._get("is_control_plane")
 
     @property
     def workers_on_control_plane(self) -> bool:
-        """Whether the control plane takes workloads."""
+        """Whether control plane nodes also run workloads."""
         return self._get("workers_on_control_plane")
 
     @property
     def labels(self) -> list[str]:
-        """Labels of the pool itself, e.g. `control-plane` or `worker`."""
+        """The labels of the pool itself (not of its nodes), such as `control-plane` or `worker`."""
         return self._get("labels")
 
     @property
     def instance_type(self) -> InstanceType:
-        """What a machine must have."""
+        """The minimum CPU, memory and disk for each machine."""
         return self._get("instance_type")
 
     @property
     def resource_pool(self) -> str:
-        """The resource pool in MAAS."""
+        """The MAAS resource pool to allocate machines from."""
         return self._get("resource_pool")
 
     @property
     def azs(self) -> list[str]:
-        """The availability zones in MAAS."""
+        """The MAAS availability zones to allocate machines from."""
         return self._get("azs")
 
     @property
     def tags(self) -> list[str]:
-        """The tags in MAAS, all of which a machine must have."""
+        """The MAAS tags that each machine must have. All must match."""
         return self._get("tags")
 
     @property
     def use_lxd_vm(self) -> bool:
-        """Whether its nodes are LXD machines."""
+        """Whether the nodes are LXD virtual machines."""
         return self._get("use_lxd_vm")
 
     @property
     def network(self) -> NodePoolNetwork | None:
-        """The network, with fixed addresses."""
+        """The network settings, for nodes with static IP addresses."""
         return self._get("network")
 
     @property
     def update_strategy(self) -> UpdateStrategy | None:
-        """How nodes are replaced."""
+        """The rolling update strategy."""
         return self._get("update_strategy")
 
     @property
     def node_repave_interval(self) -> int | None:
-        """How long a node must be ready before the next one is replaced, in seconds."""
+        """How long a new node must be ready before the next node is replaced, in seconds."""
         return self._get("node_repave_interval")
 
     @property
     def skip_kubernetes_upgrade(self) -> SkipKubernetesUpgrade | None:
-        """Whether the pool may stay on an older Kubernetes."""
+        """Whether the pool skips Kubernetes upgrades."""
         return self._get("skip_kubernetes_upgrade")
 
     @property
     def taints(self) -> list[Taint]:
-        """Taints of the nodes."""
+        """The Kubernetes taints to apply to the nodes."""
         return self._get("taints")
 
     @property
     def additional_labels(self) -> dict[str, str]:
-        """Labels of the nodes."""
+        """The Kubernetes labels to apply to the nodes."""
         return self._get("additional_labels")
 
     @property
     def additional_annotations(self) -> dict[str, str]:
-        """Annotations of the nodes."""
+        """The Kubernetes annotations to apply to the nodes."""
         return self._get("additional_annotations")
 
     @property
     def additional_tags(self) -> dict[str, str]:
-        """Tags of the resources."""
+        """Additional tags for the pool's cloud resources."""
         return self._get("additional_tags")
 
     @property
     def machine_pool_properties(self) -> NodePoolProperties | None:
-        """Properties of the machines."""
+        """The properties of the pool's machines, such as the CPU architecture."""
         return self._get("machine_pool_properties")
 
     @property
     def override_kubeadm_configuration(self) -> str | None:
-        """YAML in place of the pack's settings of kubeadm."""
+        """YAML that overrides the kubeadm settings of the Kubernetes pack."""
         return self._get("override_kubeadm_configuration")
 
     @property
     def cluster_api_configuration(self) -> str | None:
-        """YAML that overrides settings of Cluster API."""
+        """YAML that overrides Cluster API settings."""
         return self._get("cluster_api_configuration")
 
     @property
     def health_check_configuration(self) -> str | None:
-        """YAML that overrides when a node counts as failed."""
+        """YAML that overrides the machine health check settings."""
         return self._get("health_check_configuration")
 
 
 class NodePoolNetwork(Model):
-    """A network with fixed addresses. Mirrors `v1MaasNetworkConfig`."""
+    """The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfig`."""
 
     __slots__ = ()
 
@@ -247,96 +249,102 @@ class NodePoolNetwork(Model):
 
     @property
     def parent_pool_ref(self) -> palette.Reference | None:
-        """The IP pool that the addresses come from."""
+        """The IP pool that provides the addresses."""
         return self._get("parent_pool_ref")
 
     @property
     def static_ip(self) -> bool:
-        """Whether addresses are fixed."""
+        """Whether nodes get static IP addresses."""
         return self._get("static_ip")
 
     @property
     def ip_pool(self) -> NetworkAddresses | None:
-        """The addresses."""
+        """The address ranges and network settings."""
         return self._get("ip_pool")
 
 
 class NodePoolNetworkOptions(TypedDict):
-    """A network with fixed addresses. Mirrors `v1MaasNetworkConfigEntity`."""
+    """The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfigEntity`."""
 
     name: str
     """The network's name."""
     ip_pool_uid: NotRequired[str]
-    """The gateway's IP pool that the addresses come from."""
+    """The UID of the gateway's IP pool that provides the addresses."""
     static_ip: NotRequired[bool]
-    """Whether addresses are fixed."""
+    """Whether nodes get static IP addresses."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class NodePoolOptions(TypedDict):
-    """A node pool as it is to be. Mirrors `v1MaasMachinePoolConfigEntity`."""
+    """The desired configuration of a node pool.
+
+    Create the options for a control plane pool or a worker pool, and then add machine requirements and an update
+    strategy.
+
+    Mirrors `v1MaasMachinePoolConfigEntity`.
+    """
 
     name: str
-    """The name; unique in the cluster."""
+    """The name of the node pool. Unique within the cluster."""
     size: NotRequired[int]
     """The number of nodes. Required."""
     min_size: NotRequired[int]
-    """The least nodes, for autoscaling."""
+    """Minimum number of nodes when autoscaling."""
     max_size: NotRequired[int]
-    """The most nodes, for autoscaling."""
+    """Maximum number of nodes when autoscaling."""
     control_plane: NotRequired[bool]
-    """Whether its nodes are the control plane."""
+    """Whether this is the control plane pool."""
     workers_on_control_plane: NotRequired[bool]
-    """Whether the control plane takes workloads; without effect on other pools."""
+    """Whether control plane nodes also run workloads. Ignored for worker pools."""
     labels: NotRequired[str | Sequence[str]]
-    """Labels of the pool itself. By default `control-plane` or `worker`."""
+    """The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`."""
     min_cpu: NotRequired[int]
-    """CPU cores that a machine must have at least."""
+    """Minimum number of CPU cores for each machine."""
     min_memory_mib: NotRequired[int]
-    """Memory that a machine must have at least, in MiB."""
+    """Minimum memory for each machine, in MiB."""
     min_disk_gib: NotRequired[int]
-    """Disk that a machine must have at least, in GiB."""
+    """Minimum disk size for each machine, in GiB."""
     resource_pool: str
-    """The resource pool in MAAS; the empty text lets machines of all pools through."""
+    """The MAAS resource pool to allocate machines from. An empty string means any resource pool."""
     zones: NotRequired[str | Sequence[str]]
-    """The availability zones in MAAS."""
+    """The MAAS availability zones to allocate machines from."""
     tags: NotRequired[str | Sequence[str]]
-    """The tags in MAAS, all of which a machine must have."""
+    """The MAAS tags that each machine must have. All must match."""
     use_lxd_vm: NotRequired[bool]
-    """Whether its nodes are LXD machines."""
+    """Whether the nodes are LXD virtual machines."""
     network: NotRequired[NodePoolNetworkOptions | Mapping[str, Any]]
-    """The network, with fixed addresses."""
+    """The network settings, for nodes with static IP addresses."""
     update_strategy: NotRequired[UpdateStrategyType]
-    """How nodes are replaced. By default expand first."""
+    """The rolling update strategy. Default: Expand First."""
     max_surge: NotRequired[str]
-    """The most extra nodes while nodes are replaced, for `Custom`: a number or a percentage."""
+    """Maximum number or percentage of extra nodes during an update. `Custom` strategy only."""
     max_unavailable: NotRequired[str]
-    """The most missing nodes while nodes are replaced, for `Custom`: a number or a percentage."""
+    """Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only."""
     node_repave_interval: NotRequired[int]
-    """How long a node must be ready before the next one is replaced, in seconds. Worker pools only."""
+    """How long a new node must be ready before the next node is replaced, in seconds. Worker pools only."""
     skip_kubernetes_upgrade: NotRequired[SkipKubernetesUpgrade]
-    """Whether the pool may stay on an older Kubernetes. Worker pools only."""
+    """Whether the pool skips Kubernetes upgrades. Worker pools only."""
     taints: NotRequired[Sequence[TaintOptions | Mapping[str, Any]]]
-    """Taints of the nodes."""
+    """The Kubernetes taints to apply to the nodes."""
     node_labels: NotRequired[Mapping[str, str]]
-    """Labels of the nodes."""
+    """The Kubernetes labels to apply to the nodes."""
     node_annotations: NotRequired[Mapping[str, str]]
-    """Annotations of the nodes. Whether they work on MAAS depends on the server."""
+    """The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette version."""
     resource_tags: NotRequired[Mapping[str, str]]
-    """Tags of the resources."""
+    """Additional tags for the pool's cloud resources."""
     architecture: NotRequired[Architecture]
-    """The architecture. By default `amd64`."""
+    """The CPU architecture of the machines. Default: `amd64`."""
     kubeadm_configuration: NotRequired[str]
-    """YAML in place of the pack's settings of kubeadm. Worker pools only; whether it works on MAAS depends on
-    the server.
+    """YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only. Support on MAAS depends on
+    the Palette version.
     """
     cluster_api_configuration: NotRequired[str]
-    """YAML that overrides settings of Cluster API. Newer servers only."""
+    """YAML that overrides Cluster API settings. Requires a recent Palette version."""
     health_check_configuration: NotRequired[str]
-    """YAML that overrides when a node counts as failed. Newer servers only."""
+    """YAML that overrides the machine health check settings. Requires a recent Palette version."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class NodePoolProperties(Model):
@@ -346,69 +354,69 @@ class NodePoolProperties(Model):
 
     @property
     def arch_type(self) -> Architecture | None:
-        """The architecture."""
+        """The CPU architecture of the machines."""
         return self._get("arch_type")
 
 
 class Taint(Model):
-    """A taint. Mirrors `v1Taint`."""
+    """A Kubernetes node taint. Mirrors `v1Taint`."""
 
     __slots__ = ()
 
     @property
     def key(self) -> str:
-        """The key."""
+        """The key of the taint."""
         return self._get("key")
 
     @property
     def value(self) -> str:
-        """The value."""
+        """The value of the taint."""
         return self._get("value")
 
     @property
     def effect(self) -> TaintEffect | None:
-        """What it does."""
+        """The effect of the taint on pods that do not tolerate it."""
         return self._get("effect")
 
     @property
     def time_added(self) -> datetime | None:
-        """When it was added."""
+        """When the taint was added."""
         return self._get("time_added")
 
 
 class TaintOptions(TypedDict):
-    """A taint. Mirrors `v1Taint`."""
+    """A Kubernetes node taint. Mirrors `v1Taint`."""
 
     key: str
-    """The key."""
+    """The key of the taint."""
     value: NotRequired[str]
-    """The value."""
+    """The value of the taint."""
     effect: NotRequired[TaintEffect]
-    """What it does."""
+    """The effect of the taint on pods that do not tolerate it."""
     time_added: NotRequired[datetime | str]
-    """When it was added."""
+    """When the taint was added."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class UpdateStrategy(Model):
-    """How nodes are replaced. Mirrors `v1UpdateStrategy`."""
+    """The rolling update strategy of a node pool, with its limits. Mirrors `v1UpdateStrategy`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> UpdateStrategyType | None:
-        """Which way."""
+        """The strategy: Expand First, Contract First or custom."""
         return self._get("kind")
 
     @property
     def max_surge(self) -> str | None:
-        """The most extra nodes: a number or a percentage. For `Custom` only."""
+        """Maximum number or percentage of extra nodes during an update. `Custom` strategy only."""
         return self._get("max_surge")
 
     @property
     def max_unavailable(self) -> str | None:
-        """The most missing nodes: a number or a percentage. For `Custom` only."""
+        """Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only."""
         return self._get("max_unavailable")
 
     @other_name
@@ -418,7 +426,10 @@ class UpdateStrategy(Model):
 
 
 class NodePoolHandle(Handle):
-    """One node pool, by the uid of its cluster's cloud configuration and its name."""
+    """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+
+    Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+    """
 
     __slots__ = ()
 
@@ -426,23 +437,24 @@ class NodePoolHandle(Handle):
 
     @property
     def cloud_config_uid(self) -> str:
-        """The key of the `CloudConfig`."""
+        """The identifier of the `CloudConfig`."""
         return self._keys["cloud_config_uid"]
 
     @property
     def pool(self) -> str:
-        """The key of the `NodePool`."""
+        """The identifier of the `NodePool`."""
         return self._keys["pool"]
 
     @checked
     def get(self, *, timeout: float | timedelta | None = None) -> NodePool:
-        """The pool, read from the cloud configuration: the API has no call for one pool.
+        """Gets the node pool. It is read from the cloud configuration, because the API has no endpoint for a single
+        pool.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the cluster has no such pool, and as any call.
+            `NotFoundError` if the cluster has no such pool.
         """
         return self._client.invoke("NodePoolHandle.get", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -484,47 +496,49 @@ class NodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole pool: what the options leave out is reset, so say again what is to stay of what
-        `NodePoolHandle.get` shows.
+        """Replaces the whole node pool. Fields that you omit are reset, so start from the values that
+        `NodePoolHandle.get` returns.
 
-        Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+        Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 
         Args:
-            name: The name; unique in the cluster.
-            resource_pool: The resource pool in MAAS; the empty text lets machines of all pools through.
+            name: The name of the node pool. Unique within the cluster.
+            resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
             size: The number of nodes. Required.
-            min_size: The least nodes, for autoscaling.
-            max_size: The most nodes, for autoscaling.
-            control_plane: Whether its nodes are the control plane.
-            workers_on_control_plane: Whether the control plane takes workloads; without effect on other pools.
-            labels: Labels of the pool itself. By default `control-plane` or `worker`.
-            min_cpu: CPU cores that a machine must have at least.
-            min_memory_mib: Memory that a machine must have at least, in MiB.
-            min_disk_gib: Disk that a machine must have at least, in GiB.
-            zones: The availability zones in MAAS.
-            tags: The tags in MAAS, all of which a machine must have.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            network: The network, with fixed addresses.
-            update_strategy: How nodes are replaced. By default expand first.
-            max_surge: The most extra nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            max_unavailable: The most missing nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            node_repave_interval: How long a node must be ready before the next one is replaced, in seconds. Worker
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling.
+            control_plane: Whether this is the control plane pool.
+            workers_on_control_plane: Whether control plane nodes also run workloads. Ignored for worker pools.
+            labels: The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`.
+            min_cpu: Minimum number of CPU cores for each machine.
+            min_memory_mib: Minimum memory for each machine, in MiB.
+            min_disk_gib: Minimum disk size for each machine, in GiB.
+            zones: The MAAS availability zones to allocate machines from.
+            tags: The MAAS tags that each machine must have. All must match.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            network: The network settings, for nodes with static IP addresses.
+            update_strategy: The rolling update strategy. Default: Expand First.
+            max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
                 pools only.
-            skip_kubernetes_upgrade: Whether the pool may stay on an older Kubernetes. Worker pools only.
-            taints: Taints of the nodes.
-            node_labels: Labels of the nodes.
-            node_annotations: Annotations of the nodes. Whether they work on MAAS depends on the server.
-            resource_tags: Tags of the resources.
-            architecture: The architecture. By default `amd64`.
-            kubeadm_configuration: YAML in place of the pack's settings of kubeadm. Worker pools only; whether it works
-                on MAAS depends on the server.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            health_check_configuration: YAML that overrides when a node counts as failed. Newer servers only.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            skip_kubernetes_upgrade: Whether the pool skips Kubernetes upgrades. Worker pools only.
+            taints: The Kubernetes taints to apply to the nodes.
+            node_labels: The Kubernetes labels to apply to the nodes.
+            node_annotations: The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette
+                version.
+            resource_tags: Additional tags for the pool's cloud resources.
+            architecture: The CPU architecture of the machines. Default: `amd64`.
+            kubeadm_configuration: YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only.
+                Support on MAAS depends on the Palette version.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            health_check_configuration: YAML that overrides the machine health check settings. Requires a recent Palette
+                version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while the cluster is being provisioned, and as any call.
+            `StateConflictError` while the cluster is being provisioned.
         """
         self._client.invoke("NodePoolHandle.update", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -562,12 +576,12 @@ class NodePoolHandle(Handle):
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Removes the pool and releases its machines. The control plane cannot be removed.
+        """Deletes the node pool and releases its machines. The control plane pool cannot be deleted.
 
-        Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+        Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node pool.
@@ -579,13 +593,13 @@ class NodePoolHandle(Handle):
 
     @checked
     def resize(self, size: int, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the number of nodes and leaves everything else as it is.
+        """Scales the node pool to `size` nodes without changing other settings.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `NodePoolHandle.get` and `NodePoolHandle.update`.
+            The same errors as `NodePoolHandle.get` and `NodePoolHandle.update`.
         """
         self._client.invoke("NodePoolHandle.resize", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -603,16 +617,17 @@ class NodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[palette.Machine]:
-        """The pool's machines, page by page.
+        """Lists the machines in the node pool, one page at a time.
 
-        Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
+        Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
 
         Args:
-            filters: A condition like `status.instanceState=Running`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer, like `metadata.uid,spec.hostname`. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `status.instanceState=Running`. Join conditions with `AND` or
+                `OR`, without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response, such as `metadata.uid,spec.hostname`. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -628,15 +643,15 @@ class NodePoolHandle(Handle):
 
     @checked
     def machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> palette.Machine:
-        """One machine.
+        """Gets a machine in the node pool.
 
-        Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+        Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the machine does not exist.
         """
         return self._client.invoke("NodePoolHandle.machine", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -646,13 +661,13 @@ class NodePoolHandle(Handle):
 
     @checked
     def delete_machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> None:
-        """Removes one chosen machine. The pool's size stays: another machine takes its place unless the pool is made
-        smaller first.
+        """Deletes one machine from the node pool. The pool size does not change, so Palette replaces the machine unless
+        you scale the pool down first.
 
-        Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+        Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -665,10 +680,10 @@ class NodePoolHandle(Handle):
 
     @checked
     def cordon_machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> None:
-        """Keeps new pods off a machine and moves the others away; see `NodePoolHandle.wait_maintenance`.
+        """Cordons a machine, which also drains its pods. Use `NodePoolHandle.wait_maintenance` to wait for the result.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("NodePoolHandle.cordon_machine", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -678,10 +693,11 @@ class NodePoolHandle(Handle):
 
     @checked
     def uncordon_machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> None:
-        """Lets pods return to a machine; see `NodePoolHandle.wait_maintenance`.
+        """Uncordons a machine so that pods can be scheduled on it again. Use `NodePoolHandle.wait_maintenance` to wait
+        for the result.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("NodePoolHandle.uncordon_machine", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -699,16 +715,19 @@ class NodePoolHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Machine:
-        """Waits until the last `NodePoolHandle.cordon_machine` or `NodePoolHandle.uncordon_machine` is carried out.
+        """Waits until a cordon or uncordon operation has finished. See `NodePoolHandle.cordon_machine` and
+        `NodePoolHandle.uncordon_machine`.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("NodePoolHandle.wait_maintenance", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -721,7 +740,10 @@ class NodePoolHandle(Handle):
 
 
 class AsyncNodePoolHandle(Handle):
-    """One node pool, by the uid of its cluster's cloud configuration and its name."""
+    """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+
+    Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+    """
 
     __slots__ = ()
 
@@ -729,23 +751,24 @@ class AsyncNodePoolHandle(Handle):
 
     @property
     def cloud_config_uid(self) -> str:
-        """The key of the `CloudConfig`."""
+        """The identifier of the `CloudConfig`."""
         return self._keys["cloud_config_uid"]
 
     @property
     def pool(self) -> str:
-        """The key of the `NodePool`."""
+        """The identifier of the `NodePool`."""
         return self._keys["pool"]
 
     @checked
     async def get(self, *, timeout: float | timedelta | None = None) -> NodePool:
-        """The pool, read from the cloud configuration: the API has no call for one pool.
+        """Gets the node pool. It is read from the cloud configuration, because the API has no endpoint for a single
+        pool.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the cluster has no such pool, and as any call.
+            `NotFoundError` if the cluster has no such pool.
         """
         return await self._client.invoke("NodePoolHandle.get", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -787,47 +810,49 @@ class AsyncNodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole pool: what the options leave out is reset, so say again what is to stay of what
-        `NodePoolHandle.get` shows.
+        """Replaces the whole node pool. Fields that you omit are reset, so start from the values that
+        `NodePoolHandle.get` returns.
 
-        Mirrors `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+        Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 
         Args:
-            name: The name; unique in the cluster.
-            resource_pool: The resource pool in MAAS; the empty text lets machines of all pools through.
+            name: The name of the node pool. Unique within the cluster.
+            resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
             size: The number of nodes. Required.
-            min_size: The least nodes, for autoscaling.
-            max_size: The most nodes, for autoscaling.
-            control_plane: Whether its nodes are the control plane.
-            workers_on_control_plane: Whether the control plane takes workloads; without effect on other pools.
-            labels: Labels of the pool itself. By default `control-plane` or `worker`.
-            min_cpu: CPU cores that a machine must have at least.
-            min_memory_mib: Memory that a machine must have at least, in MiB.
-            min_disk_gib: Disk that a machine must have at least, in GiB.
-            zones: The availability zones in MAAS.
-            tags: The tags in MAAS, all of which a machine must have.
-            use_lxd_vm: Whether its nodes are LXD machines.
-            network: The network, with fixed addresses.
-            update_strategy: How nodes are replaced. By default expand first.
-            max_surge: The most extra nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            max_unavailable: The most missing nodes while nodes are replaced, for `Custom`: a number or a percentage.
-            node_repave_interval: How long a node must be ready before the next one is replaced, in seconds. Worker
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling.
+            control_plane: Whether this is the control plane pool.
+            workers_on_control_plane: Whether control plane nodes also run workloads. Ignored for worker pools.
+            labels: The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`.
+            min_cpu: Minimum number of CPU cores for each machine.
+            min_memory_mib: Minimum memory for each machine, in MiB.
+            min_disk_gib: Minimum disk size for each machine, in GiB.
+            zones: The MAAS availability zones to allocate machines from.
+            tags: The MAAS tags that each machine must have. All must match.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            network: The network settings, for nodes with static IP addresses.
+            update_strategy: The rolling update strategy. Default: Expand First.
+            max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
                 pools only.
-            skip_kubernetes_upgrade: Whether the pool may stay on an older Kubernetes. Worker pools only.
-            taints: Taints of the nodes.
-            node_labels: Labels of the nodes.
-            node_annotations: Annotations of the nodes. Whether they work on MAAS depends on the server.
-            resource_tags: Tags of the resources.
-            architecture: The architecture. By default `amd64`.
-            kubeadm_configuration: YAML in place of the pack's settings of kubeadm. Worker pools only; whether it works
-                on MAAS depends on the server.
-            cluster_api_configuration: YAML that overrides settings of Cluster API. Newer servers only.
-            health_check_configuration: YAML that overrides when a node counts as failed. Newer servers only.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            skip_kubernetes_upgrade: Whether the pool skips Kubernetes upgrades. Worker pools only.
+            taints: The Kubernetes taints to apply to the nodes.
+            node_labels: The Kubernetes labels to apply to the nodes.
+            node_annotations: The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette
+                version.
+            resource_tags: Additional tags for the pool's cloud resources.
+            architecture: The CPU architecture of the machines. Default: `amd64`.
+            kubeadm_configuration: YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only.
+                Support on MAAS depends on the Palette version.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            health_check_configuration: YAML that overrides the machine health check settings. Requires a recent Palette
+                version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while the cluster is being provisioned, and as any call.
+            `StateConflictError` while the cluster is being provisioned.
         """
         await self._client.invoke("NodePoolHandle.update", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -865,12 +890,12 @@ class AsyncNodePoolHandle(Handle):
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Removes the pool and releases its machines. The control plane cannot be removed.
+        """Deletes the node pool and releases its machines. The control plane pool cannot be deleted.
 
-        Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
+        Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such node pool.
@@ -882,13 +907,13 @@ class AsyncNodePoolHandle(Handle):
 
     @checked
     async def resize(self, size: int, *, timeout: float | timedelta | None = None) -> None:
-        """Sets the number of nodes and leaves everything else as it is.
+        """Scales the node pool to `size` nodes without changing other settings.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            As `NodePoolHandle.get` and `NodePoolHandle.update`.
+            The same errors as `NodePoolHandle.get` and `NodePoolHandle.update`.
         """
         await self._client.invoke("NodePoolHandle.resize", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -906,16 +931,17 @@ class AsyncNodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[palette.Machine]:
-        """The pool's machines, page by page.
+        """Lists the machines in the node pool, one page at a time.
 
-        Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
+        Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
 
         Args:
-            filters: A condition like `status.instanceState=Running`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer, like `metadata.uid,spec.hostname`. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `status.instanceState=Running`. Join conditions with `AND` or
+                `OR`, without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response, such as `metadata.uid,spec.hostname`. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -931,15 +957,15 @@ class AsyncNodePoolHandle(Handle):
 
     @checked
     async def machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> palette.Machine:
-        """One machine.
+        """Gets a machine in the node pool.
 
-        Mirrors `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+        Calls `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` and as any call.
+            `NotFoundError` if the machine does not exist.
         """
         return await self._client.invoke("NodePoolHandle.machine", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -949,13 +975,13 @@ class AsyncNodePoolHandle(Handle):
 
     @checked
     async def delete_machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> None:
-        """Removes one chosen machine. The pool's size stays: another machine takes its place unless the pool is made
-        smaller first.
+        """Deletes one machine from the node pool. The pool size does not change, so Palette replaces the machine unless
+        you scale the pool down first.
 
-        Mirrors `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
+        Calls `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such machine.
@@ -968,10 +994,10 @@ class AsyncNodePoolHandle(Handle):
 
     @checked
     async def cordon_machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> None:
-        """Keeps new pods off a machine and moves the others away; see `NodePoolHandle.wait_maintenance`.
+        """Cordons a machine, which also drains its pods. Use `NodePoolHandle.wait_maintenance` to wait for the result.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("NodePoolHandle.cordon_machine", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -981,10 +1007,11 @@ class AsyncNodePoolHandle(Handle):
 
     @checked
     async def uncordon_machine(self, uid: str | palette.Machine, *, timeout: float | timedelta | None = None) -> None:
-        """Lets pods return to a machine; see `NodePoolHandle.wait_maintenance`.
+        """Uncordons a machine so that pods can be scheduled on it again. Use `NodePoolHandle.wait_maintenance` to wait
+        for the result.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("NodePoolHandle.uncordon_machine", {
             "cloud_config_uid": self.cloud_config_uid,
@@ -1002,17 +1029,20 @@ class AsyncNodePoolHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Machine:
-        """Waits until the last `NodePoolHandle.cordon_machine` or `NodePoolHandle.uncordon_machine` is carried out.
+        """Waits until a cordon or uncordon operation has finished. See `NodePoolHandle.cordon_machine` and
+        `NodePoolHandle.uncordon_machine`.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("NodePoolHandle.wait_maintenance", {
             "cloud_config_uid": self.cloud_config_uid,

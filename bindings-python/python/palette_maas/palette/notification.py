@@ -20,57 +20,57 @@ NotificationActionType = Literal[
     "NotifyActionClusterUpdate",
     "NotifyActionNone",
 ]
-"""What a notification asks for. Mirrors `v1NotificationAction.actionType`.
+"""The action that a notification requests. Mirrors `v1NotificationAction.actionType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `NotifyActionPacksUpdate`: To update packs.
-* `NotifyActionClusterProfileUpdate`: To update a profile.
-* `NotifyActionPackRegistryUpdate`: To read a registry again.
-* `NotifyActionClusterUpdate`: To update a cluster.
-* `NotifyActionNone`: Nothing.
+* `NotifyActionPacksUpdate`: Update the packs.
+* `NotifyActionClusterProfileUpdate`: Update a cluster profile.
+* `NotifyActionPackRegistryUpdate`: Synchronize a pack registry.
+* `NotifyActionClusterUpdate`: Update a cluster.
+* `NotifyActionNone`: No action is needed.
 """
 
 
 NotificationType = Literal["NotificationPackUpdate", "NotificationPackRegistryUpdate", "NotificationNone"]
-"""What a notification is about. Mirrors `v1Notification.type`.
+"""The subject of a notification. Mirrors `v1Notification.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `NotificationPackUpdate`: Newer packs.
-* `NotificationPackRegistryUpdate`: A registry that has newer packs.
-* `NotificationNone`: Nothing in particular.
+* `NotificationPackUpdate`: Newer pack versions are available.
+* `NotificationPackRegistryUpdate`: A registry has newer packs.
+* `NotificationNone`: The notification has no specific subject.
 """
 
 
 class Notification(Model):
-    """Something that waits for a decision. Mirrors `v1Notification`."""
+    """A Palette notification that may need a decision, such as a pack update. Mirrors `v1Notification`."""
 
     __slots__ = ()
 
     @property
     def action(self) -> NotificationAction | None:
-        """What it asks for."""
+        """The action that the notification requests."""
         return self._get("action")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The notification's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def related_object(self) -> palette.Reference | None:
-        """What it belongs to."""
+        """The resource that the notification belongs to."""
         return self._get("related_object")
 
     @property
     def source(self) -> NotificationSource | None:
-        """Who says so."""
+        """The component that reported the notification."""
         return self._get("source")
 
     @property
     def kind(self) -> NotificationType | None:
-        """What it is about."""
+        """The subject of the notification."""
         return self._get("kind")
 
     @other_name
@@ -90,59 +90,59 @@ class Notification(Model):
 
 
 class NotificationAction(Model):
-    """What a notification asks for. Mirrors `v1NotificationAction`."""
+    """The action that a notification requests, and its status. Mirrors `v1NotificationAction`."""
 
     __slots__ = ()
 
     @property
     def is_seen(self) -> bool:
-        """Whether it has been seen."""
+        """Whether the notification has been acknowledged."""
         return self._get("is_seen")
 
     @property
     def message(self) -> str:
-        """What to do, for people."""
+        """A human-readable description of the requested action."""
         return self._get("message")
 
     @property
     def kind(self) -> NotificationActionType | None:
-        """What to do."""
+        """The type of the requested action."""
         return self._get("kind")
 
     @property
     def events(self) -> dict[str, dict[str, str]]:
-        """What it is about, by kind."""
+        """The events that triggered the notification, grouped by kind."""
         return self._get("events")
 
     @property
     def is_done(self) -> bool:
-        """Whether it is settled."""
+        """Whether the notification has been resolved."""
         return self._get("is_done")
 
     @property
     def is_info(self) -> bool:
-        """Whether it only informs."""
+        """Whether the notification is only informational."""
         return self._get("is_info")
 
     @property
     def link(self) -> str:
-        """The address to go on at."""
+        """A link to the page where you can take the action."""
         return self._get("link")
 
 
 class NotificationSource(Model):
-    """Who tells. Mirrors `v1NotificationSource`."""
+    """The component that raised a notification. Mirrors `v1NotificationSource`."""
 
     __slots__ = ()
 
     @property
     def component(self) -> str:
-        """The component."""
+        """The name of the reporting component."""
         return self._get("component")
 
 
 class Notifications(Calls):
-    """What waits for a decision, in the whole scope."""
+    """Manages the notifications in the client's project or tenant."""
 
     __slots__ = ()
 
@@ -156,16 +156,17 @@ class Notifications(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[Notification]:
-        """The notifications, page by page.
+        """Lists the notifications, one page at a time.
 
-        Mirrors `GET /v1/notifications/`.
+        Calls `GET /v1/notifications/`.
 
         Args:
-            filters: A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.creationTimestamp=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or
+                `OR`, without spaces.
+            order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "Notifications.list", {
             "filters": filters,
@@ -176,12 +177,12 @@ class Notifications(Calls):
 
     @checked
     def set_seen(self, uid: str | Notification, *, timeout: float | timedelta | None = None) -> None:
-        """Marks one as seen.
+        """Marks a notification as acknowledged.
 
-        Mirrors `PATCH /v1/notifications/{uid}/ack`.
+        Calls `PATCH /v1/notifications/{uid}/ack`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -190,12 +191,12 @@ class Notifications(Calls):
 
     @checked
     def set_done(self, uid: str | Notification, *, timeout: float | timedelta | None = None) -> None:
-        """Marks one as settled.
+        """Marks a notification as resolved.
 
-        Mirrors `PATCH /v1/notifications/{uid}/done`.
+        Calls `PATCH /v1/notifications/{uid}/done`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -204,7 +205,7 @@ class Notifications(Calls):
 
 
 class AsyncNotifications(Calls):
-    """What waits for a decision, in the whole scope."""
+    """Manages the notifications in the client's project or tenant."""
 
     __slots__ = ()
 
@@ -218,16 +219,17 @@ class AsyncNotifications(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[Notification]:
-        """The notifications, page by page.
+        """Lists the notifications, one page at a time.
 
-        Mirrors `GET /v1/notifications/`.
+        Calls `GET /v1/notifications/`.
 
         Args:
-            filters: A condition like `type=NotificationPackUpdate`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.creationTimestamp=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `type=NotificationPackUpdate`. Join conditions with `AND` or
+                `OR`, without spaces.
+            order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "Notifications.list", {
             "filters": filters,
@@ -238,12 +240,12 @@ class AsyncNotifications(Calls):
 
     @checked
     async def set_seen(self, uid: str | Notification, *, timeout: float | timedelta | None = None) -> None:
-        """Marks one as seen.
+        """Marks a notification as acknowledged.
 
-        Mirrors `PATCH /v1/notifications/{uid}/ack`.
+        Calls `PATCH /v1/notifications/{uid}/ack`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.
@@ -252,12 +254,12 @@ class AsyncNotifications(Calls):
 
     @checked
     async def set_done(self, uid: str | Notification, *, timeout: float | timedelta | None = None) -> None:
-        """Marks one as settled.
+        """Marks a notification as resolved.
 
-        Mirrors `PATCH /v1/notifications/{uid}/done`.
+        Calls `PATCH /v1/notifications/{uid}/done`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such notification.

@@ -13,39 +13,39 @@ from .._native import List, WaitProgress
 
 
 OciContent = Literal["helm", "pack", "zarf"]
-"""What an OCI registry holds. Mirrors `v1BasicOciRegistrySpec.providerType`.
+"""The type of content in an OCI registry. Mirrors `v1BasicOciRegistrySpec.providerType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `helm`: Helm charts.
-* `pack`: Packs.
-* `zarf`: Zarf packages.
+* `helm`: The registry contains Helm charts.
+* `pack`: The registry contains Palette packs.
+* `zarf`: The registry contains Zarf packages.
 """
 
 
 class BasicOciRegistry(Model):
-    """An OCI registry with a name and a password. Mirrors `v1BasicOciRegistry`."""
+    """An OCI registry that uses basic authentication (username and password). Mirrors `v1BasicOciRegistry`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The OCI registry's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> BasicOciRegistrySpec:
-        """What it consists of."""
+        """The specification of the OCI registry."""
         return self._get("spec")
 
     @property
     def status(self) -> OciRegistryStatus:
-        """How it is."""
+        """The current status of the OCI registry."""
         return self._get("status")
 
     @other_name
@@ -60,74 +60,74 @@ class BasicOciRegistry(Model):
 
 
 class BasicOciRegistrySpec(Model):
-    """Where such a registry is. Mirrors `v1BasicOciRegistrySpec`."""
+    """The endpoint and credentials of an OCI registry that uses basic authentication. Mirrors `v1BasicOciRegistrySpec`."""
 
     __slots__ = ()
 
     @property
     def auth(self) -> palette.RegistryAuth | None:
-        """How to log in."""
+        """The authentication settings for the registry."""
         return self._get("auth")
 
     @property
     def base_content_path(self) -> str:
-        """The path of the content below the base path."""
+        """The path of the registry's content, relative to the base path."""
         return self._get("base_content_path")
 
     @property
     def base_path(self) -> str:
-        """The path below the endpoint."""
+        """The base path of the registry, relative to its endpoint."""
         return self._get("base_path")
 
     @property
     def contains_spectro_manifest(self) -> bool:
-        """Whether it holds the manifest of Palette's own packs."""
+        """Whether the registry contains the manifest of Spectro Cloud's packs."""
         return self._get("contains_spectro_manifest")
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint URL of the registry."""
         return self._get("endpoint")
 
     @property
     def is_sync_supported(self) -> bool:
-        """Whether its packs are read in advance."""
+        """Whether Palette synchronizes (indexes) the registry's packs."""
         return self._get("is_sync_supported")
 
     @property
     def provider_type(self) -> OciContent | None:
-        """What it holds."""
+        """The type of content in the registry: Helm charts, packs or Zarf packages."""
         return self._get("provider_type")
 
     @property
     def registry_uid(self) -> str:
-        """The registry's uid."""
+        """The UID of the registry."""
         return self._get("registry_uid")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the OCI registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
 
 class OciRegistry(Model):
-    """An OCI registry in a list. Mirrors `v1OciRegistry`."""
+    """A summary of an OCI registry, as returned by list calls. Mirrors `v1OciRegistry`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The OCI registry's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> OciRegistrySummarySpec:
-        """What it consists of."""
+        """The specification of the OCI registry."""
         return self._get("spec")
 
     @property
     def status(self) -> palette.RegistrySummaryStatus:
-        """How far it has been read."""
+        """The synchronization status of the registry."""
         return self._get("status")
 
     @other_name
@@ -142,59 +142,59 @@ class OciRegistry(Model):
 
 
 class OciRegistryStatus(Model):
-    """How far an OCI registry has been read. Mirrors `v1OciRegistryStatus`."""
+    """The synchronization status of an OCI registry. Mirrors `v1OciRegistryStatus`."""
 
     __slots__ = ()
 
     @property
     def sync(self) -> palette.RegistrySync | None:
-        """How far it has been read."""
+        """The synchronization status of the registry."""
         return self._get("sync")
 
 
 class OciRegistrySummarySpec(Model):
-    """Where a listed OCI registry is. Mirrors `v1OciRegistrySpec`."""
+    """The endpoint, type and scope in an OCI registry summary. Mirrors `v1OciRegistrySpec`."""
 
     __slots__ = ()
 
     @property
     def contains_spectro_manifest(self) -> bool:
-        """Whether it holds the manifest of Palette's own packs."""
+        """Whether the registry contains the manifest of Spectro Cloud's packs."""
         return self._get("contains_spectro_manifest")
 
     @property
     def default_region(self) -> str:
-        """The region."""
+        """The default AWS region, for an ECR registry."""
         return self._get("default_region")
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint URL of the registry."""
         return self._get("endpoint")
 
     @property
     def is_private(self) -> bool:
-        """Whether a log-in is needed."""
+        """Whether the registry requires authentication."""
         return self._get("is_private")
 
     @property
     def provider_type(self) -> str:
-        """What it holds."""
+        """The type of content in the registry: Helm charts, packs or Zarf packages."""
         return self._get("provider_type")
 
     @property
     def registry_type(self) -> str:
-        """How to log in: `basic` or `ecr`."""
+        """The registry type: `basic` or `ecr`."""
         return self._get("registry_type")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the OCI registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
 
 class BasicOciRegistries(Calls):
-    """OCI registries with a name and a password."""
+    """Manages OCI registries that use basic authentication."""
 
     __slots__ = ()
 
@@ -205,12 +205,12 @@ class BasicOciRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> BasicOciRegistry:
-        """One registry.
+        """Gets an OCI registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/basic`.
+        Calls `GET /v1/registries/oci/{uid}/basic`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -232,21 +232,21 @@ class BasicOciRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the server try a registry. Nothing is stored.
+        """Validates a registry's endpoint and credentials without saving them.
 
-        Mirrors `POST /v1/registries/oci/basic/validate`.
+        Calls `POST /v1/registries/oci/basic/validate`.
 
         Args:
-            auth: How to log in.
-            endpoint: The address.
-            base_content_path: The path of the content below the base path.
-            base_path: The path below the endpoint.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            base_content_path: The path of the registry's content, relative to the base path.
+            base_path: The base path of the registry, relative to its endpoint.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("BasicOciRegistries.validate", {
             "auth": auth,
@@ -279,24 +279,24 @@ class BasicOciRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a registry and returns its uid.
+        """Adds a registry and returns its UID.
 
-        Mirrors `POST /v1/registries/oci/basic`.
+        Calls `POST /v1/registries/oci/basic`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            base_path: The path below the endpoint.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the OCI registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the OCI registry.
+            labels: The labels of the OCI registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            base_path: The base path of the registry, relative to its endpoint.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("BasicOciRegistries.create", {
             "skip_sync": skip_sync,
@@ -335,22 +335,22 @@ class BasicOciRegistries(Calls):
     ) -> None:
         """Replaces a registry's settings.
 
-        Mirrors `PUT /v1/registries/oci/{uid}/basic`.
+        Calls `PUT /v1/registries/oci/{uid}/basic`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            base_path: The path below the endpoint.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the OCI registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the OCI registry.
+            labels: The labels of the OCI registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            base_path: The base path of the registry, relative to its endpoint.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -380,10 +380,10 @@ class BasicOciRegistries(Calls):
     ) -> None:
         """Removes a registry.
 
-        Mirrors `DELETE /v1/registries/oci/{uid}/basic`.
+        Calls `DELETE /v1/registries/oci/{uid}/basic`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -397,12 +397,12 @@ class BasicOciRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the packs read again; see `BasicOciRegistries.wait_synced`.
+        """Starts synchronizing the registry's packs. Use `BasicOciRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/oci/{uid}/basic/sync`.
+        Calls `POST /v1/registries/oci/{uid}/basic/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -416,12 +416,12 @@ class BasicOciRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the packs have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/basic/sync/status`.
+        Calls `GET /v1/registries/oci/{uid}/basic/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -438,16 +438,18 @@ class BasicOciRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("BasicOciRegistries.wait_synced", {
             "uid": uid,
@@ -458,7 +460,7 @@ class BasicOciRegistries(Calls):
 
 
 class AsyncBasicOciRegistries(Calls):
-    """OCI registries with a name and a password."""
+    """Manages OCI registries that use basic authentication."""
 
     __slots__ = ()
 
@@ -469,12 +471,12 @@ class AsyncBasicOciRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> BasicOciRegistry:
-        """One registry.
+        """Gets an OCI registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/basic`.
+        Calls `GET /v1/registries/oci/{uid}/basic`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -496,21 +498,21 @@ class AsyncBasicOciRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the server try a registry. Nothing is stored.
+        """Validates a registry's endpoint and credentials without saving them.
 
-        Mirrors `POST /v1/registries/oci/basic/validate`.
+        Calls `POST /v1/registries/oci/basic/validate`.
 
         Args:
-            auth: How to log in.
-            endpoint: The address.
-            base_content_path: The path of the content below the base path.
-            base_path: The path below the endpoint.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            base_content_path: The path of the registry's content, relative to the base path.
+            base_path: The base path of the registry, relative to its endpoint.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("BasicOciRegistries.validate", {
             "auth": auth,
@@ -543,24 +545,24 @@ class AsyncBasicOciRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a registry and returns its uid.
+        """Adds a registry and returns its UID.
 
-        Mirrors `POST /v1/registries/oci/basic`.
+        Calls `POST /v1/registries/oci/basic`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            base_path: The path below the endpoint.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the OCI registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the OCI registry.
+            labels: The labels of the OCI registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            base_path: The base path of the registry, relative to its endpoint.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("BasicOciRegistries.create", {
             "skip_sync": skip_sync,
@@ -599,22 +601,22 @@ class AsyncBasicOciRegistries(Calls):
     ) -> None:
         """Replaces a registry's settings.
 
-        Mirrors `PUT /v1/registries/oci/{uid}/basic`.
+        Calls `PUT /v1/registries/oci/{uid}/basic`.
 
         Args:
-            name: The name.
-            auth: How to log in.
-            endpoint: The address.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            base_content_path: The path of the content below the base path.
-            base_path: The path below the endpoint.
-            contains_spectro_manifest: Whether it holds the manifest of Palette's own packs.
-            is_sync_supported: Whether its packs are read in advance.
-            provider_type: What it holds.
-            scope: Whom it belongs to.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the OCI registry.
+            auth: The authentication settings for the registry.
+            endpoint: The endpoint URL of the registry.
+            annotations: The annotations of the OCI registry.
+            labels: The labels of the OCI registry. The Palette console shows them as tags.
+            base_content_path: The path of the registry's content, relative to the base path.
+            base_path: The base path of the registry, relative to its endpoint.
+            contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
+            is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
+            provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
+            scope: The scope that owns the OCI registry, such as `project`, `tenant` or `system`.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -644,10 +646,10 @@ class AsyncBasicOciRegistries(Calls):
     ) -> None:
         """Removes a registry.
 
-        Mirrors `DELETE /v1/registries/oci/{uid}/basic`.
+        Calls `DELETE /v1/registries/oci/{uid}/basic`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -661,12 +663,12 @@ class AsyncBasicOciRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the packs read again; see `BasicOciRegistries.wait_synced`.
+        """Starts synchronizing the registry's packs. Use `BasicOciRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/oci/{uid}/basic/sync`.
+        Calls `POST /v1/registries/oci/{uid}/basic/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -680,12 +682,12 @@ class AsyncBasicOciRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the packs have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/oci/{uid}/basic/sync/status`.
+        Calls `GET /v1/registries/oci/{uid}/basic/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such basic oci registry.
@@ -702,17 +704,19 @@ class AsyncBasicOciRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("BasicOciRegistries.wait_synced", {
             "uid": uid,
@@ -723,34 +727,34 @@ class AsyncBasicOciRegistries(Calls):
 
 
 class OciRegistries(Calls):
-    """OCI registries of every kind."""
+    """Lists OCI registries of all types."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[OciRegistry]:
-        """All of them.
+        """Lists all OCI registries.
 
-        Mirrors `GET /v1/registries/oci/summary`.
+        Calls `GET /v1/registries/oci/summary`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("OciRegistries.list", {}, timeout)
 
 
 class AsyncOciRegistries(Calls):
-    """OCI registries of every kind."""
+    """Lists OCI registries of all types."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[OciRegistry]:
-        """All of them.
+        """Lists all OCI registries.
 
-        Mirrors `GET /v1/registries/oci/summary`.
+        Calls `GET /v1/registries/oci/summary`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("OciRegistries.list", {}, timeout)

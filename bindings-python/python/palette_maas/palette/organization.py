@@ -7,18 +7,18 @@ from .._model import Model
 
 
 class LogInMethods(Model):
-    """How the users of an organization log in. Mirrors `v1LoginResponse`."""
+    """The login methods of an organization. Mirrors `v1LoginResponse`."""
 
     __slots__ = ()
 
     @property
     def app_env(self) -> str:
-        """The installation's name."""
+        """The environment name of the Palette installation."""
         return self._get("app_env")
 
     @property
     def auth_type(self) -> str:
-        """`password` or `sso`."""
+        """The authentication type: `password` or `sso`."""
         return self._get("auth_type")
 
     @property
@@ -28,77 +28,77 @@ class LogInMethods(Model):
 
     @property
     def redirect_url(self) -> str:
-        """Where to log in."""
+        """The URL to redirect users to for login."""
         return self._get("redirect_url")
 
     @property
     def root_domain(self) -> str:
-        """The installation's domain."""
+        """The root domain of the Palette installation."""
         return self._get("root_domain")
 
     @property
     def security_mode(self) -> str:
-        """The installation's mode, e.g. for FIPS."""
+        """The security mode of the Palette installation, such as FIPS."""
         return self._get("security_mode")
 
     @property
     def sso_logins(self) -> list[SsoProvider]:
-        """The providers that users can log in with."""
+        """The single sign-on (SSO) providers that users can log in with."""
         return self._get("sso_logins")
 
     @property
     def total_tenants(self) -> float:
-        """How many organizations there are."""
+        """The number of organizations (tenants) in the installation."""
         return self._get("total_tenants")
 
 
 class Organization(Model):
-    """An organization. Mirrors `v1Organization`."""
+    """A Palette organization (tenant) and its login methods. Mirrors `v1Organization`."""
 
     __slots__ = ()
 
     @property
     def auth_type(self) -> str:
-        """How its users log in: `password` or `sso`."""
+        """The authentication type: `password` or `sso`."""
         return self._get("auth_type")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the organization."""
         return self._get("name")
 
     @property
     def redirect_url(self) -> str:
-        """Where to log in."""
+        """The URL to redirect users to for login."""
         return self._get("redirect_url")
 
     @property
     def sso_logins(self) -> list[SsoProvider]:
-        """The providers that users can log in with."""
+        """The single sign-on (SSO) providers that users can log in with."""
         return self._get("sso_logins")
 
 
 class SsoProvider(Model):
-    """A provider that users can log in with. Mirrors `v1SsoLogin`."""
+    """A single sign-on (SSO) provider that users can log in with. Mirrors `v1SsoLogin`."""
 
     __slots__ = ()
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the SSO provider."""
         return self._get("display_name")
 
     @property
     def logo(self) -> str:
-        """The logo's address."""
+        """The URL of the SSO provider's logo."""
         return self._get("logo")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the SSO provider."""
         return self._get("name")
 
     @property
     def redirect_uri(self) -> str:
-        """Where to log in."""
+        """The URL to redirect users to for login."""
         return self._get("redirect_uri")

@@ -15,177 +15,179 @@ from .._typing import NotRequired, TypedDict
 
 
 PackLayer = Literal["kernel", "os", "k8s", "cni", "csi", "addon"]
-"""The layer that a pack fills. Mirrors `v1PackLayer`.
+"""The layer of a cluster profile that a pack provides. Mirrors `v1PackLayer`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `kernel`: Kernel.
-* `os`: Operating system.
-* `k8s`: Kubernetes.
-* `cni`: Network.
-* `csi`: Storage.
-* `addon`: Anything above.
+* `kernel`: The kernel layer.
+* `os`: The operating system layer.
+* `k8s`: The Kubernetes layer.
+* `cni`: The network (CNI) layer.
+* `csi`: The storage (CSI) layer.
+* `addon`: An add-on on top of the infrastructure layers.
 """
 
 
 PackType = Literal["spectro", "helm", "manifest", "oci"]
-"""Where a pack comes from. Mirrors `v1PackType`.
+"""The source type of a pack. Mirrors `v1PackType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `spectro`: A pack of Palette's own registries.
+* `spectro`: A pack in Palette's native format.
 * `helm`: A Helm chart.
-* `manifest`: Manifests.
+* `manifest`: A set of raw Kubernetes manifests.
 * `oci`: An OCI artifact.
 """
 
 
 class ManifestOptions(TypedDict):
-    """A manifest of a pack on one cluster. Mirrors `v1ManifestRefUpdateEntity`."""
+    """A manifest that is attached to a pack on one cluster. Mirrors `v1ManifestRefUpdateEntity`."""
 
     name: str
     """The manifest's name."""
     uid: NotRequired[str]
-    """Its uid."""
+    """The UID of the manifest."""
     content: NotRequired[str]
-    """Its content, in YAML."""
+    """The manifest content, as YAML."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class Pack(Model):
-    """A pack of a profile. Mirrors `v1PackRef` and `v1PackRefSummary`."""
+    """A pack: one layer of a cluster profile, such as the OS, Kubernetes or an add-on. Mirrors `v1PackRef` and
+    `v1PackRefSummary`.
+    """
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name, e.g. `kubernetes`."""
+        """The name of the pack, such as `kubernetes`."""
         return self._get("name")
 
     @property
     def layer(self) -> PackLayer | None:
-        """The layer that it fills."""
+        """The profile layer that the pack provides, such as `os`, `k8s` or `cni`."""
         return self._get("layer")
 
     @property
     def kind(self) -> PackType | None:
-        """Where it comes from."""
+        """The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact."""
         return self._get("kind")
 
     @property
     def version(self) -> str:
-        """The version."""
+        """The version of the pack."""
         return self._get("version")
 
     @property
     def tag(self) -> str:
-        """The version's tag, which may move, e.g. `1.30.x`."""
+        """The version tag, such as `1.30.x`. A tag can point to newer versions over time."""
         return self._get("tag")
 
     @property
     def pack_uid(self) -> str:
-        """The uid in its registry."""
+        """The UID of the pack in its registry."""
         return self._get("pack_uid")
 
     @property
     def registry_uid(self) -> str:
-        """The registry."""
+        """The UID of the registry that provides the pack."""
         return self._get("registry_uid")
 
     @property
     def digest(self) -> str:
-        """The digest."""
+        """The content digest of the pack."""
         return self._get("digest")
 
     @property
     def values(self) -> str:
-        """The values, in YAML."""
+        """The pack's values, as YAML."""
         return self._get("values")
 
     @property
     def is_invalid(self) -> bool:
-        """Whether it can no longer be used."""
+        """Whether the pack is invalid and can no longer be used."""
         return self._get("is_invalid")
 
     @property
     def invalid_reason(self) -> str:
-        """Why it can no longer be used."""
+        """The reason why the pack is invalid."""
         return self._get("invalid_reason")
 
     @property
     def manifests(self) -> list[palette.Reference]:
-        """The manifests that belong to it."""
+        """The Kubernetes manifests attached to the pack."""
         return self._get("manifests")
 
     @property
     def annotations(self) -> dict[str, str]:
-        """Annotations."""
+        """The annotations of the pack."""
         return self._get("annotations")
 
     @property
     def logo(self) -> str:
-        """The logo's address."""
+        """The URL of the pack's logo."""
         return self._get("logo")
 
     @property
     def params(self) -> dict[str, str]:
-        """Values by name that the registry needs."""
+        """Named parameters that the registry needs for the pack."""
         return self._get("params")
 
     @property
     def presets(self) -> list[PackPreset]:
-        """Ready-made values."""
+        """Presets: predefined sets of values for the pack."""
         return self._get("presets")
 
     @property
     def schema(self) -> list[PackField]:
-        """The fields of its values."""
+        """The schema of the pack's values."""
         return self._get("schema")
 
     @property
     def server(self) -> str:
-        """The registry's address."""
+        """The address of the registry that provides the pack."""
         return self._get("server")
 
     @property
     def addon_type(self) -> str:
-        """The add-on's kind."""
+        """The add-on category, such as `monitoring`."""
         return self._get("addon_type")
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the pack."""
         return self._get("display_name")
 
     @property
     def logo_url(self) -> str:
-        """The logo's address."""
+        """The URL of the pack's logo."""
         return self._get("logo_url")
 
     @property
     def addon_sub_type(self) -> str:
-        """The add-on's kind, more closely."""
+        """The add-on subcategory."""
         return self._get("addon_sub_type")
 
     @property
     def cloud_types(self) -> list[str]:
-        """The clouds, e.g. `maas` or `all`."""
+        """The cloud types that the pack supports, such as `maas` or `all`."""
         return self._get("cloud_types")
 
     @property
     def eol(self) -> str:
-        """When its support ends."""
+        """The end-of-life date of the pack."""
         return self._get("eol")
 
     @property
     def group(self) -> str:
-        """The group."""
+        """The group that the pack belongs to."""
         return self._get("group")
 
     @property
     def template(self) -> PackTemplate | None:
-        """What can be asked of it."""
+        """The pack's template, with its input and output parameters."""
         return self._get("template")
 
     @other_name
@@ -195,49 +197,49 @@ class Pack(Model):
 
 
 class PackDependency(Model):
-    """A pack that another one needs. Mirrors `v1PackDependency`."""
+    """A pack that another pack depends on. Mirrors `v1PackDependency`."""
 
     __slots__ = ()
 
     @property
     def layer(self) -> str:
-        """The layer that it fills."""
+        """The profile layer that the pack provides, such as `os`, `k8s` or `cni`."""
         return self._get("layer")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the dependency."""
         return self._get("name")
 
     @property
     def read_only(self) -> bool:
-        """Whether it cannot be changed."""
+        """Whether the dependency is read-only."""
         return self._get("read_only")
 
 
 class PackFamily(Model):
-    """A pack with the registries that have it. Mirrors `v1PackMetadata`."""
+    """A pack and the registries that provide it. Mirrors `v1PackMetadata`."""
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The pack's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> PackFamilySpec:
-        """What it is, and where it is to be had."""
+        """The pack's details and the registries that provide it."""
         return self._get("spec")
 
     @other_name
@@ -252,53 +254,53 @@ class PackFamily(Model):
 
 
 class PackFamilySpec(Model):
-    """What a pack is, and where it is to be had. Mirrors `v1PackMetadataSpec`."""
+    """The details of a pack and the registries that provide it. Mirrors `v1PackMetadataSpec`."""
 
     __slots__ = ()
 
     @property
     def addon_sub_type(self) -> str:
-        """The add-on's kind, more closely."""
+        """The add-on subcategory."""
         return self._get("addon_sub_type")
 
     @property
     def addon_type(self) -> str:
-        """The add-on's kind."""
+        """The add-on category, such as `monitoring`."""
         return self._get("addon_type")
 
     @property
     def cloud_types(self) -> list[str]:
-        """The clouds, e.g. `maas` or `all`."""
+        """The cloud types that the pack supports, such as `maas` or `all`."""
         return self._get("cloud_types")
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the pack."""
         return self._get("display_name")
 
     @property
     def group(self) -> str:
-        """The group."""
+        """The group that the pack belongs to."""
         return self._get("group")
 
     @property
     def layer(self) -> PackLayer | None:
-        """The layer that it fills."""
+        """The profile layer that the pack provides, such as `os`, `k8s` or `cni`."""
         return self._get("layer")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the pack."""
         return self._get("name")
 
     @property
     def registries(self) -> list[PackInRegistry]:
-        """The registries that have it, with the newest version."""
+        """The registries that provide the pack, each with its latest version."""
         return self._get("registries")
 
     @property
     def kind(self) -> PackType | None:
-        """Where it comes from."""
+        """The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact."""
         return self._get("kind")
 
     @other_name
@@ -308,38 +310,38 @@ class PackFamilySpec(Model):
 
 
 class PackField(Model):
-    """A field of a pack's values. Mirrors `v1PackSchema`."""
+    """The schema of one field in a pack's values. Mirrors `v1PackSchema`."""
 
     __slots__ = ()
 
     @property
     def format(self) -> str:
-        """The format."""
+        """The expected format of the value."""
         return self._get("format")
 
     @property
     def hints(self) -> list[str]:
-        """Hints for people."""
+        """Hints that help users fill in the field."""
         return self._get("hints")
 
     @property
     def list_options(self) -> list[str]:
-        """The values to choose from."""
+        """The allowed values."""
         return self._get("list_options")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the field."""
         return self._get("name")
 
     @property
     def readonly(self) -> bool:
-        """Whether it cannot be changed."""
+        """Whether the field is read-only."""
         return self._get("readonly")
 
     @property
     def regex(self) -> str:
-        """What the value must match."""
+        """A regular expression that the value must match."""
         return self._get("regex")
 
     @property
@@ -349,7 +351,7 @@ class PackField(Model):
 
     @property
     def kind(self) -> str:
-        """What kind of value it is."""
+        """The data type of the value."""
         return self._get("kind")
 
     @other_name
@@ -359,28 +361,28 @@ class PackField(Model):
 
 
 class PackInRegistry(Model):
-    """A pack in one registry. Mirrors `v1RegistryPackMetadata`."""
+    """The latest version of a pack in one registry. Mirrors `v1RegistryPackMetadata`."""
 
     __slots__ = ()
 
     @property
     def annotations(self) -> dict[str, str]:
-        """The annotations."""
+        """The annotations of the pack."""
         return self._get("annotations")
 
     @property
     def latest_pack_uid(self) -> str:
-        """The uid of the newest version."""
+        """The UID of the pack's latest version."""
         return self._get("latest_pack_uid")
 
     @property
     def latest_version(self) -> str:
-        """The newest version."""
+        """The latest version of the pack."""
         return self._get("latest_version")
 
     @property
     def logo_url(self) -> str:
-        """The logo's address."""
+        """The URL of the pack's logo."""
         return self._get("logo_url")
 
     @property
@@ -390,100 +392,100 @@ class PackInRegistry(Model):
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the registry, such as `tenant` or `system`."""
         return self._get("scope")
 
     @property
     def uid(self) -> str:
-        """The registry's uid."""
+        """The UID of the registry."""
         return self._get("uid")
 
 
 class PackOptions(TypedDict):
-    """The values of one pack on one cluster, in place of the profile's. Mirrors `v1PackValuesEntity`."""
+    """Cluster-specific values for one pack, which override the profile's values. Mirrors `v1PackValuesEntity`."""
 
     name: str
     """The pack's name."""
     tag: NotRequired[str]
-    """The version's tag."""
+    """The version tag of the pack."""
     kind: NotRequired[PackType]
-    """Where it comes from."""
+    """The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact."""
     values: NotRequired[str]
-    """The whole values, in YAML."""
+    """The complete values of the pack, as YAML."""
     manifests: NotRequired[Sequence[ManifestOptions | Mapping[str, Any]]]
-    """Manifests in place of the profile's."""
+    """Manifests that override those in the profile."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class PackParameter(Model):
-    """Something that can be set in a pack. Mirrors `v1PackTemplateParameter`."""
+    """An input or output parameter of a pack template. Mirrors `v1PackTemplateParameter`."""
 
     __slots__ = ()
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the parameter."""
         return self._get("description")
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the parameter."""
         return self._get("display_name")
 
     @property
     def format(self) -> str:
-        """The format."""
+        """The expected format of the value."""
         return self._get("format")
 
     @property
     def hidden(self) -> bool:
-        """Whether people do not see it."""
+        """Whether the parameter is hidden in the Palette console."""
         return self._get("hidden")
 
     @property
     def list_options(self) -> list[str]:
-        """The values to choose from."""
+        """The allowed values."""
         return self._get("list_options")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the parameter."""
         return self._get("name")
 
     @property
     def optional(self) -> bool:
-        """Whether it may be left out."""
+        """Whether the parameter is optional."""
         return self._get("optional")
 
     @property
     def options(self) -> dict[str, PackParameterChoice]:
-        """What to choose from."""
+        """The choices available for the parameter."""
         return self._get("options")
 
     @property
     def read_only(self) -> bool:
-        """Whether it cannot be changed."""
+        """Whether the parameter is read-only."""
         return self._get("read_only")
 
     @property
     def regex(self) -> str:
-        """What the value must match."""
+        """A regular expression that the value must match."""
         return self._get("regex")
 
     @property
     def target_key(self) -> str:
-        """The key that it sets."""
+        """The key in the pack's values that the parameter sets."""
         return self._get("target_key")
 
     @property
     def kind(self) -> str:
-        """What kind of value it is."""
+        """The data type of the value."""
         return self._get("kind")
 
     @property
     def value(self) -> str:
-        """The value."""
+        """The value of the parameter."""
         return self._get("value")
 
     @other_name
@@ -493,158 +495,158 @@ class PackParameter(Model):
 
 
 class PackParameterChoice(Model):
-    """A value to choose for something that can be set in a pack. Mirrors `v1PackTemplateParameterOption`."""
+    """One choice for a pack template parameter. Mirrors `v1PackTemplateParameterOption`."""
 
     __slots__ = ()
 
     @property
     def dependencies(self) -> list[PackDependency]:
-        """The packs that it needs."""
+        """The packs that this choice depends on."""
         return self._get("dependencies")
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the choice."""
         return self._get("description")
 
     @property
     def label(self) -> str:
-        """The name for people."""
+        """The display name of the choice."""
         return self._get("label")
 
 
 class PackParameters(Model):
-    """What can be set in a pack, and what it tells. Mirrors `v1PackTemplateParameters`."""
+    """The input and output parameters of a pack template. Mirrors `v1PackTemplateParameters`."""
 
     __slots__ = ()
 
     @property
     def inputs(self) -> list[PackParameter]:
-        """What can be set."""
+        """The input parameters, which you can set."""
         return self._get("inputs")
 
     @property
     def outputs(self) -> list[PackParameter]:
-        """What it tells."""
+        """The output parameters, which the pack provides."""
         return self._get("outputs")
 
 
 class PackPreset(Model):
-    """Ready-made values of a pack. Mirrors `v1PackPreset`."""
+    """A preset: a predefined set of values for a pack. Mirrors `v1PackPreset`."""
 
     __slots__ = ()
 
     @property
     def add(self) -> str:
-        """The values that it sets, in YAML."""
+        """The values that the preset adds, as YAML."""
         return self._get("add")
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the preset."""
         return self._get("display_name")
 
     @property
     def group(self) -> str:
-        """The group; one of each can be chosen."""
+        """The preset group. Only one preset in each group can be selected."""
         return self._get("group")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the preset."""
         return self._get("name")
 
     @property
     def remove(self) -> list[str]:
-        """The keys that it removes."""
+        """The keys that the preset removes from the values."""
         return self._get("remove")
 
 
 class PackReference(Model):
-    """A pack that another one needs. Mirrors `v1PackDependencyMeta`."""
+    """A pack that another pack depends on. Mirrors `v1PackDependencyMeta`."""
 
     __slots__ = ()
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the pack."""
         return self._get("display_name")
 
     @property
     def logo_url(self) -> str:
-        """The logo's address."""
+        """The URL of the pack's logo."""
         return self._get("logo_url")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the pack."""
         return self._get("name")
 
     @property
     def registry_uid(self) -> str:
-        """The registry's uid."""
+        """The UID of the registry."""
         return self._get("registry_uid")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the pack."""
         return self._get("uid")
 
     @property
     def version(self) -> str:
-        """The version."""
+        """The version of the pack."""
         return self._get("version")
 
 
 class PackTag(Model):
-    """A version of a pack. Mirrors `v1PackTags`."""
+    """A version tag of a pack. Mirrors `v1PackTags`."""
 
     __slots__ = ()
 
     @property
     def group(self) -> str:
-        """The group."""
+        """The group that the pack belongs to."""
         return self._get("group")
 
     @property
     def pack_uid(self) -> str:
-        """The pack's uid."""
+        """The UID of the pack."""
         return self._get("pack_uid")
 
     @property
     def parent_tags(self) -> list[str]:
-        """The tags of the versions below which it stands."""
+        """The broader tags that include this version, such as `1.30.x`."""
         return self._get("parent_tags")
 
     @property
     def tag(self) -> str:
-        """The tag."""
+        """The version tag."""
         return self._get("tag")
 
     @property
     def version(self) -> str:
-        """The version."""
+        """The pack version that the tag refers to."""
         return self._get("version")
 
 
 class PackTemplate(Model):
-    """What can be asked of a pack without its values being written by hand. Mirrors `v1PackTemplate`."""
+    """A pack template, which lets you configure a pack through parameters instead of raw YAML. Mirrors `v1PackTemplate`."""
 
     __slots__ = ()
 
     @property
     def manifest(self) -> str:
-        """The manifest, in YAML."""
+        """The template's manifest, as YAML."""
         return self._get("manifest")
 
     @property
     def parameters(self) -> PackParameters | None:
-        """What can be asked of it."""
+        """The input and output parameters of the template."""
         return self._get("parameters")
 
     @property
     def values(self) -> str:
-        """The values, in YAML."""
+        """The pack's values, as YAML."""
         return self._get("values")
 
 
@@ -655,42 +657,42 @@ class PackValues(Model):
 
     @property
     def annotations(self) -> dict[str, str]:
-        """The annotations."""
+        """The annotations of the pack."""
         return self._get("annotations")
 
     @property
     def dependencies(self) -> list[PackReference]:
-        """The packs that it needs."""
+        """The packs that this version depends on."""
         return self._get("dependencies")
 
     @property
     def pack_uid(self) -> str:
-        """The pack's uid."""
+        """The UID of the pack."""
         return self._get("pack_uid")
 
     @property
     def presets(self) -> list[PackPreset]:
-        """Ready-made values."""
+        """Presets: predefined sets of values for the pack."""
         return self._get("presets")
 
     @property
     def readme(self) -> str:
-        """What it is, in Markdown."""
+        """The pack's README, in Markdown."""
         return self._get("readme")
 
     @property
     def schema(self) -> list[PackField]:
-        """The fields of the values."""
+        """The schema of the pack's values."""
         return self._get("schema")
 
     @property
     def template(self) -> PackTemplate | None:
-        """What it consists of."""
+        """The pack's template, with its input and output parameters."""
         return self._get("template")
 
     @property
     def values(self) -> str:
-        """The values, in YAML."""
+        """The pack's values, as YAML."""
         return self._get("values")
 
 
@@ -701,22 +703,22 @@ class PackVersion(Model):
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The pack version's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> Pack:
-        """What it consists of."""
+        """The specification of the pack version."""
         return self._get("spec")
 
     @other_name
@@ -737,57 +739,57 @@ class PackVersions(Model):
 
     @property
     def addon_sub_type(self) -> str:
-        """The add-on's kind, more closely."""
+        """The add-on subcategory."""
         return self._get("addon_sub_type")
 
     @property
     def addon_type(self) -> str:
-        """The add-on's kind."""
+        """The add-on category, such as `monitoring`."""
         return self._get("addon_type")
 
     @property
     def cloud_types(self) -> list[str]:
-        """The clouds, e.g. `maas` or `all`."""
+        """The cloud types that the pack supports, such as `maas` or `all`."""
         return self._get("cloud_types")
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the pack."""
         return self._get("display_name")
 
     @property
     def layer(self) -> PackLayer | None:
-        """The layer that it fills."""
+        """The profile layer that the pack provides, such as `os`, `k8s` or `cni`."""
         return self._get("layer")
 
     @property
     def logo_url(self) -> str:
-        """The logo's address."""
+        """The URL of the pack's logo."""
         return self._get("logo_url")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the pack."""
         return self._get("name")
 
     @property
     def pack_values(self) -> list[PackValues]:
-        """The versions with their values."""
+        """The values of each version of the pack."""
         return self._get("pack_values")
 
     @property
     def registry_uid(self) -> str:
-        """The registry's uid."""
+        """The UID of the registry."""
         return self._get("registry_uid")
 
     @property
     def tags(self) -> list[PackTag]:
-        """The versions."""
+        """The available versions of the pack."""
         return self._get("tags")
 
 
 class Packs(Calls):
-    """The packs of all registries."""
+    """Searches and reads the packs in all registries."""
 
     __slots__ = ()
 
@@ -801,17 +803,17 @@ class Packs(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[PackVersion]:
-        """Every version of every pack with its values, page by page.
+        """Lists every version of every pack with its values, one page at a time.
 
-        Mirrors `GET /v1/packs`.
+        Calls `GET /v1/packs`.
 
         Args:
-            filters: A condition like `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`; `AND` and `OR` stand without
-                blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`. Join
+                conditions with `AND` or `OR`, without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "Packs.list", {
             "filters": filters,
@@ -839,25 +841,25 @@ class Packs(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[PackFamily]:
-        """The packs with the registries that have them, page by page.
+        """Searches for packs and the registries that provide them, one page at a time.
 
-        Mirrors `POST /v1/packs/search`.
+        Calls `POST /v1/packs/search`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            display_name_contains: A part of the name for people.
-            layers: The layers that they fill.
-            kinds: Where they come from.
-            clouds: The clouds, e.g. `maas`.
-            registry_uids: The registries' uids.
-            addon_types: The add-ons' kinds, e.g. `monitoring`.
-            addon_sub_types: The add-ons' kinds, more closely.
-            states: The states, e.g. `deprecated`.
-            sources: Who made them, e.g. `spectrocloud` or `community`.
-            is_fips: Those that follow FIPS, or the others.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            display_name_contains: Only packs whose display name contains this text.
+            layers: Only packs for these layers.
+            kinds: Only packs of these types, such as Helm charts.
+            clouds: Only results for these cloud types, such as `maas`.
+            registry_uids: Only packs in the registries with these UIDs.
+            addon_types: Only add-ons in these categories, such as `monitoring`.
+            addon_sub_types: Only add-ons in these subcategories.
+            states: Only packs in these states, such as `deprecated`.
+            sources: Only packs from these sources, such as `spectrocloud` or `community`.
+            is_fips: Whether to list only FIPS-compliant (true) or only non-compliant (false) packs.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "Packs.search", {
             "name": name,
@@ -877,12 +879,12 @@ class Packs(Calls):
 
     @checked
     def get(self, uid: str | PackVersion, *, timeout: float | timedelta | None = None) -> PackVersions:
-        """One version of a pack with its values, by the uid of that version.
+        """Gets one version of a pack, including its values. Pass the UID of that version.
 
-        Mirrors `GET /v1/packs/{uid}`.
+        Calls `GET /v1/packs/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack.
@@ -891,12 +893,12 @@ class Packs(Calls):
 
     @checked
     def readme(self, uid: str | PackVersion, *, timeout: float | timedelta | None = None) -> str:
-        """What a pack is, in Markdown, by the uid of a version.
+        """Gets a pack's README, in Markdown. Pass the UID of a pack version.
 
-        Mirrors `GET /v1/packs/{uid}/readme`.
+        Calls `GET /v1/packs/{uid}/readme`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack.
@@ -915,16 +917,16 @@ class Packs(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackVersions:
-        """All versions of a pack in one registry, with their values.
+        """Gets all versions of a pack in one registry, including their values.
 
-        Mirrors `GET /v1/packs/{packName}/registries/{registryUid}`.
+        Calls `GET /v1/packs/{packName}/registries/{registryUid}`.
 
         Args:
-            cloud: The cloud, e.g. `maas`.
-            layer: The layer.
-            states: The states, with commas.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cloud: Only versions for this cloud type, such as `maas`.
+            layer: Only versions for this layer.
+            states: Only versions in these states, separated by commas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack.
@@ -940,7 +942,7 @@ class Packs(Calls):
 
 
 class AsyncPacks(Calls):
-    """The packs of all registries."""
+    """Searches and reads the packs in all registries."""
 
     __slots__ = ()
 
@@ -954,17 +956,17 @@ class AsyncPacks(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[PackVersion]:
-        """Every version of every pack with its values, page by page.
+        """Lists every version of every pack with its values, one page at a time.
 
-        Mirrors `GET /v1/packs`.
+        Calls `GET /v1/packs`.
 
         Args:
-            filters: A condition like `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`; `AND` and `OR` stand without
-                blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `spec.name=kubernetesANDspec.cloudTypes_in_maas,all`. Join
+                conditions with `AND` or `OR`, without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "Packs.list", {
             "filters": filters,
@@ -992,25 +994,25 @@ class AsyncPacks(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[PackFamily]:
-        """The packs with the registries that have them, page by page.
+        """Searches for packs and the registries that provide them, one page at a time.
 
-        Mirrors `POST /v1/packs/search`.
+        Calls `POST /v1/packs/search`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            display_name_contains: A part of the name for people.
-            layers: The layers that they fill.
-            kinds: Where they come from.
-            clouds: The clouds, e.g. `maas`.
-            registry_uids: The registries' uids.
-            addon_types: The add-ons' kinds, e.g. `monitoring`.
-            addon_sub_types: The add-ons' kinds, more closely.
-            states: The states, e.g. `deprecated`.
-            sources: Who made them, e.g. `spectrocloud` or `community`.
-            is_fips: Those that follow FIPS, or the others.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            display_name_contains: Only packs whose display name contains this text.
+            layers: Only packs for these layers.
+            kinds: Only packs of these types, such as Helm charts.
+            clouds: Only results for these cloud types, such as `maas`.
+            registry_uids: Only packs in the registries with these UIDs.
+            addon_types: Only add-ons in these categories, such as `monitoring`.
+            addon_sub_types: Only add-ons in these subcategories.
+            states: Only packs in these states, such as `deprecated`.
+            sources: Only packs from these sources, such as `spectrocloud` or `community`.
+            is_fips: Whether to list only FIPS-compliant (true) or only non-compliant (false) packs.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "Packs.search", {
             "name": name,
@@ -1030,12 +1032,12 @@ class AsyncPacks(Calls):
 
     @checked
     async def get(self, uid: str | PackVersion, *, timeout: float | timedelta | None = None) -> PackVersions:
-        """One version of a pack with its values, by the uid of that version.
+        """Gets one version of a pack, including its values. Pass the UID of that version.
 
-        Mirrors `GET /v1/packs/{uid}`.
+        Calls `GET /v1/packs/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack.
@@ -1044,12 +1046,12 @@ class AsyncPacks(Calls):
 
     @checked
     async def readme(self, uid: str | PackVersion, *, timeout: float | timedelta | None = None) -> str:
-        """What a pack is, in Markdown, by the uid of a version.
+        """Gets a pack's README, in Markdown. Pass the UID of a pack version.
 
-        Mirrors `GET /v1/packs/{uid}/readme`.
+        Calls `GET /v1/packs/{uid}/readme`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack.
@@ -1068,16 +1070,16 @@ class AsyncPacks(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackVersions:
-        """All versions of a pack in one registry, with their values.
+        """Gets all versions of a pack in one registry, including their values.
 
-        Mirrors `GET /v1/packs/{packName}/registries/{registryUid}`.
+        Calls `GET /v1/packs/{packName}/registries/{registryUid}`.
 
         Args:
-            cloud: The cloud, e.g. `maas`.
-            layer: The layer.
-            states: The states, with commas.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cloud: Only versions for this cloud type, such as `maas`.
+            layer: Only versions for this layer.
+            states: Only versions in these states, separated by commas.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack.

@@ -14,33 +14,33 @@ from .._pages import AsyncPages, Pages
 
 
 class PackRegistry(Model):
-    """A registry of packs. Mirrors `v1PackRegistry`."""
+    """A registry of packs in Palette's native format. Mirrors `v1PackRegistry`."""
 
     __slots__ = ()
 
     @property
     def api_version(self) -> str:
-        """The version of the resource's schema."""
+        """The API version of the resource's schema."""
         return self._get("api_version")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The resource kind, as reported by Palette."""
         return self._get("kind")
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The pack registry's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> PackRegistrySpec:
-        """What it consists of."""
+        """The specification of the pack registry."""
         return self._get("spec")
 
     @property
     def status(self) -> PackRegistryStatus:
-        """How it is."""
+        """The current status of the pack registry."""
         return self._get("status")
 
     @other_name
@@ -55,70 +55,70 @@ class PackRegistry(Model):
 
 
 class PackRegistrySpec(Model):
-    """Where a registry of packs is. Mirrors `v1PackRegistrySpec`."""
+    """The endpoint and credentials of a pack registry. Mirrors `v1PackRegistrySpec`."""
 
     __slots__ = ()
 
     @property
     def auth(self) -> palette.RegistryAuth | None:
-        """How to log in."""
+        """The authentication settings for the registry."""
         return self._get("auth")
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint URL of the registry."""
         return self._get("endpoint")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the pack registry."""
         return self._get("name")
 
     @property
     def is_private(self) -> bool:
-        """Whether a log-in is needed."""
+        """Whether the registry requires authentication."""
         return self._get("is_private")
 
     @property
     def registry_uid(self) -> str:
-        """The registry's uid."""
+        """The UID of the registry."""
         return self._get("registry_uid")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the pack registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
 
 class PackRegistryStatus(Model):
-    """How far a registry of packs has been read. Mirrors `v1PackRegistryStatus`."""
+    """The synchronization status of a pack registry. Mirrors `v1PackRegistryStatus`."""
 
     __slots__ = ()
 
     @property
     def sync(self) -> palette.RegistrySync | None:
-        """How far it has been read."""
+        """The synchronization status of the registry."""
         return self._get("sync")
 
 
 class PackRegistrySummary(Model):
-    """A registry of packs in a list. Mirrors `v1PackRegistrySummary`."""
+    """A summary of a pack registry, as returned by list calls. Mirrors `v1PackRegistrySummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The pack registry's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> PackRegistrySummarySpec:
-        """What it consists of."""
+        """The specification of the pack registry."""
         return self._get("spec")
 
     @property
     def status(self) -> palette.RegistrySummaryStatus:
-        """How far it has been read."""
+        """The synchronization status of the registry."""
         return self._get("status")
 
     @other_name
@@ -133,28 +133,28 @@ class PackRegistrySummary(Model):
 
 
 class PackRegistrySummarySpec(Model):
-    """Where a listed registry of packs is. Mirrors `v1PackRegistrySpecSummary`."""
+    """The endpoint and scope in a pack registry summary. Mirrors `v1PackRegistrySpecSummary`."""
 
     __slots__ = ()
 
     @property
     def endpoint(self) -> str:
-        """The address."""
+        """The endpoint URL of the registry."""
         return self._get("endpoint")
 
     @property
     def is_private(self) -> bool:
-        """Whether a log-in is needed."""
+        """Whether the registry requires authentication."""
         return self._get("is_private")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the pack registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
 
 class PackRegistries(Calls):
-    """Registries of packs."""
+    """Lists and synchronizes pack registries."""
 
     __slots__ = ()
 
@@ -169,17 +169,18 @@ class PackRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[PackRegistry]:
-        """All of them, page by page.
+        """Lists the pack registries, one page at a time.
 
-        Mirrors `GET /v1/registries/pack`.
+        Calls `GET /v1/registries/pack`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "PackRegistries.list", {
             "filters": filters,
@@ -200,17 +201,18 @@ class PackRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[PackRegistrySummary]:
-        """All of them at a glance, page by page.
+        """Lists summaries of the pack registries, one page at a time.
 
-        Mirrors `GET /v1/registries/pack/summary`.
+        Calls `GET /v1/registries/pack/summary`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "PackRegistries.summaries", {
             "filters": filters,
@@ -227,12 +229,12 @@ class PackRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> PackRegistry:
-        """One registry.
+        """Gets a pack registry.
 
-        Mirrors `GET /v1/registries/pack/{uid}`.
+        Calls `GET /v1/registries/pack/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack registry.
@@ -246,12 +248,12 @@ class PackRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the packs read again; see `PackRegistries.wait_synced`.
+        """Starts synchronizing the registry's packs. Use `PackRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/pack/{uid}/sync`.
+        Calls `POST /v1/registries/pack/{uid}/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack registry.
@@ -265,12 +267,12 @@ class PackRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the packs have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/pack/{uid}/sync/status`.
+        Calls `GET /v1/registries/pack/{uid}/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack registry.
@@ -287,16 +289,18 @@ class PackRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll. What it raises ends the wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return self._client.invoke("PackRegistries.wait_synced", {
             "uid": uid,
@@ -307,7 +311,7 @@ class PackRegistries(Calls):
 
 
 class AsyncPackRegistries(Calls):
-    """Registries of packs."""
+    """Lists and synchronizes pack registries."""
 
     __slots__ = ()
 
@@ -322,17 +326,18 @@ class AsyncPackRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[PackRegistry]:
-        """All of them, page by page.
+        """Lists the pack registries, one page at a time.
 
-        Mirrors `GET /v1/registries/pack`.
+        Calls `GET /v1/registries/pack`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "PackRegistries.list", {
             "filters": filters,
@@ -353,17 +358,18 @@ class AsyncPackRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[PackRegistrySummary]:
-        """All of them at a glance, page by page.
+        """Lists summaries of the pack registries, one page at a time.
 
-        Mirrors `GET /v1/registries/pack/summary`.
+        Calls `GET /v1/registries/pack/summary`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            scope: Whose registries.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            scope: Whether to list system registries, tenant registries or both.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "PackRegistries.summaries", {
             "filters": filters,
@@ -380,12 +386,12 @@ class AsyncPackRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> PackRegistry:
-        """One registry.
+        """Gets a pack registry.
 
-        Mirrors `GET /v1/registries/pack/{uid}`.
+        Calls `GET /v1/registries/pack/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack registry.
@@ -399,12 +405,12 @@ class AsyncPackRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Has the packs read again; see `PackRegistries.wait_synced`.
+        """Starts synchronizing the registry's packs. Use `PackRegistries.wait_synced` to wait for the result.
 
-        Mirrors `POST /v1/registries/pack/{uid}/sync`.
+        Calls `POST /v1/registries/pack/{uid}/sync`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack registry.
@@ -418,12 +424,12 @@ class AsyncPackRegistries(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.RegistrySync:
-        """How far the packs have been read.
+        """Gets the synchronization status of the registry.
 
-        Mirrors `GET /v1/registries/pack/{uid}/sync/status`.
+        Calls `GET /v1/registries/pack/{uid}/sync/status`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such pack registry.
@@ -440,17 +446,19 @@ class AsyncPackRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the packs have been read.
+        """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: The longest wait, in seconds; 0 polls once. Default 1 hour.
-            min_delay: The delay after the first poll, in seconds; it grows while nothing changes. Default 5.
-            max_delay: The longest delay between polls, in seconds. Default 30.
-            on_progress: Is called after each poll, and awaited if it is a coroutine function. What it raises ends the
-                wait.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
 
         Raises:
-            `FailedStateError` with the server's reason, `TimeoutError`, `CancelledError`, and as any call.
+            `FailedStateError`, with the reason from Palette, if the operation fails. `TimeoutError` if the wait times
+                out. `CancelledError` if it is cancelled.
         """
         return await self._client.invoke("PackRegistries.wait_synced", {
             "uid": uid,

@@ -8,23 +8,23 @@ from .._model import Model
 
 
 class PasswordPolicy(Model):
-    """What passwords must be like. Mirrors `v1TenantPasswordPolicyEntity`."""
+    """The complexity and expiry rules for user passwords. Mirrors `v1TenantPasswordPolicyEntity`."""
 
     __slots__ = ()
 
     @property
     def expiry_days(self) -> int:
-        """After how many days a password expires."""
+        """The number of days after which a password expires."""
         return self._get("expiry_days")
 
     @property
     def reminder_days(self) -> int:
-        """How many days before that the user is reminded for the first time."""
+        """The number of days before expiry at which the user gets the first reminder."""
         return self._get("reminder_days")
 
     @property
     def is_regex(self) -> bool:
-        """Whether `regex` holds instead of the numbers."""
+        """Whether `regex` is used instead of the length and character rules."""
         return self._get("is_regex")
 
     @property
@@ -34,40 +34,40 @@ class PasswordPolicy(Model):
 
     @property
     def min_length(self) -> int:
-        """The fewest characters."""
+        """Minimum password length."""
         return self._get("min_length")
 
     @property
     def max_length(self) -> int:
-        """The most characters."""
+        """Maximum password length."""
         return self._get("max_length")
 
     @property
     def min_uppercase(self) -> int:
-        """The fewest upper-case letters."""
+        """Minimum number of uppercase letters."""
         return self._get("min_uppercase")
 
     @property
     def min_lowercase(self) -> int:
-        """The fewest lower-case letters."""
+        """Minimum number of lowercase letters."""
         return self._get("min_lowercase")
 
     @property
     def min_digits(self) -> int:
-        """The fewest digits."""
+        """Minimum number of digits."""
         return self._get("min_digits")
 
     @property
     def min_special(self) -> int:
-        """The fewest special characters."""
+        """Minimum number of special characters."""
         return self._get("min_special")
 
     @property
     def creation_timestamp(self) -> datetime | None:
-        """When it was created."""
+        """When the password policy was created."""
         return self._get("creation_timestamp")
 
     @property
     def update_timestamp(self) -> datetime | None:
-        """When it last changed."""
+        """When the password policy was last modified."""
         return self._get("update_timestamp")

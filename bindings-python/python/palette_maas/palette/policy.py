@@ -11,66 +11,66 @@ from .._typing import NotRequired, TypedDict
 
 
 ClusterResourceMode = Literal["Always", "Auto", "Never"]
-"""Which cluster-wide resources a backup holds. Mirrors `v1IncludeClusterResourceMode`.
+"""Which cluster-scoped resources a backup includes. Mirrors `v1IncludeClusterResourceMode`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Always`: All.
-* `Auto`: Those that the namespaces refer to.
-* `Never`: None.
+* `Always`: Include all cluster-scoped resources.
+* `Auto`: Include only the cluster-scoped resources that the selected namespaces refer to.
+* `Never`: Include no cluster-scoped resources.
 """
 
 
 class BackupPolicy(TypedDict):
-    """When and what to back up. Mirrors `v1ClusterBackupConfig`."""
+    """The schedule, content and location of a cluster's backups. Mirrors `v1ClusterBackupConfig`."""
 
     prefix: NotRequired[str]
-    """The prefix of the backups' names."""
+    """The prefix for backup names."""
     name: NotRequired[str]
     """The backup's name."""
     location_uid: str | palette.BackupLocation
-    """Where they are stored."""
+    """The UID of the backup location."""
     location_name: NotRequired[str]
-    """The location's name."""
+    """The name of the backup location."""
     location_kind: NotRequired[str]
-    """The location's kind, e.g. `s3` or `minio`."""
+    """The type of the backup location, such as `s3` or `minio`."""
     schedule: NotRequired[str]
-    """When, in cron's syntax."""
+    """The schedule, as a cron expression."""
     keep_hours: NotRequired[int]
-    """How long they are kept, in hours."""
+    """The retention period of the backups, in hours."""
     include_all_disks: NotRequired[bool]
-    """Whether disks are included."""
+    """Whether the backup includes persistent volumes."""
     cluster_resources: NotRequired[ClusterResourceMode]
-    """Which cluster-wide resources are included."""
+    """Which cluster-scoped resources the backup includes."""
     namespaces: NotRequired[str | Sequence[str]]
-    """The namespaces; all if there are none."""
+    """The namespaces to back up. Empty means all namespaces."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class OsPatchPolicy(TypedDict):
-    """When the nodes' operating system is patched. Mirrors `v1OsPatchConfig`."""
+    """The OS patching schedule for the nodes. Mirrors `v1OsPatchConfig`."""
 
     on_boot: NotRequired[bool]
-    """When a node first boots."""
+    """Whether to patch a node when it first boots."""
     reboot_if_required: NotRequired[bool]
-    """Whether to boot again if a patch asks for it."""
+    """Whether to reboot a node if a patch requires it."""
     schedule: NotRequired[str]
-    """When, in cron's syntax."""
+    """The schedule, as a cron expression."""
     once_after: NotRequired[datetime | str]
-    """Once, after this time."""
+    """The time after which to run a one-time patch."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ScanPolicy(TypedDict):
-    """When to scan; each in cron's syntax. Mirrors `v1ClusterComplianceScheduleConfig`."""
+    """The schedules of a cluster's compliance scans, as cron expressions. Mirrors `v1ClusterComplianceScheduleConfig`."""
 
     kube_bench: NotRequired[str]
-    """Configuration security (CIS)."""
+    """The cron schedule for kube-bench, the CIS configuration security scan."""
     kube_hunter: NotRequired[str]
-    """Penetration tests."""
+    """The cron schedule for kube-hunter, the penetration test."""
     sonobuoy: NotRequired[str]
-    """Conformance; takes up to two hours."""
+    """The cron schedule for the Sonobuoy conformance test, which takes up to two hours."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -14,23 +14,23 @@ from .._typing import NotRequired, TypedDict
 
 
 class Alert(Model):
-    """Who is notified when something is wrong. Mirrors `v1Alert`."""
+    """A project alert and its notification channels. Mirrors `v1Alert`."""
 
     __slots__ = ()
 
     @property
     def channels(self) -> list[AlertChannel]:
-        """Who is notified, and how."""
+        """The notification channels of the alert."""
         return self._get("channels")
 
     @property
     def component(self) -> str:
-        """What it is about, e.g. `ClusterHealth`."""
+        """The subject of the alert, such as `ClusterHealth`."""
         return self._get("component")
 
 
 class AlertChannel(Model):
-    """Who is notified of an alert, and how. Mirrors `v1Channel`."""
+    """An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`."""
 
     __slots__ = ()
 
@@ -41,37 +41,37 @@ class AlertChannel(Model):
 
     @property
     def created_by(self) -> str:
-        """Who made it."""
+        """The user who created the channel."""
         return self._get("created_by")
 
     @property
     def http(self) -> AlertRequest | None:
-        """The request that tells of it."""
+        """The webhook request that delivers the alert."""
         return self._get("http")
 
     @property
     def identifiers(self) -> list[str]:
-        """The addresses, e.g. of e-mail."""
+        """The recipients, such as email addresses."""
         return self._get("identifiers")
 
     @property
     def is_active(self) -> bool:
-        """Whether it is active."""
+        """Whether the channel is active."""
         return self._get("is_active")
 
     @property
     def status(self) -> AlertStatus:
-        """Whether the last one arrived."""
+        """The delivery status of the most recent alert."""
         return self._get("status")
 
     @property
     def kind(self) -> str:
-        """The way: `email`, `app` or `http`."""
+        """The delivery method: `email`, `app` or `http`."""
         return self._get("kind")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the alert channel."""
         return self._get("uid")
 
     @other_name
@@ -81,18 +81,18 @@ class AlertChannel(Model):
 
 
 class AlertRequest(Model):
-    """The request that tells of an alert. Mirrors `v1Channel.http`."""
+    """The webhook request that delivers an alert. Mirrors `v1Channel.http`."""
 
     __slots__ = ()
 
     @property
     def body(self) -> str:
-        """The body."""
+        """The body of the webhook request."""
         return self._get("body")
 
     @property
     def headers(self) -> dict[str, str]:
-        """The headers."""
+        """The HTTP headers of the webhook request."""
         return self._get("headers")
 
     @property
@@ -102,39 +102,39 @@ class AlertRequest(Model):
 
     @property
     def url(self) -> str:
-        """The address."""
+        """The webhook URL."""
         return self._get("url")
 
 
 class AlertStatus(Model):
-    """Whether an alert arrived. Mirrors `v1AlertNotificationStatus`."""
+    """The delivery status of an alert. Mirrors `v1AlertNotificationStatus`."""
 
     __slots__ = ()
 
     @property
     def is_succeeded(self) -> bool:
-        """Whether it succeeded."""
+        """Whether the alert was delivered."""
         return self._get("is_succeeded")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def time(self) -> datetime | None:
-        """When."""
+        """When delivery was attempted."""
         return self._get("time")
 
 
 class Project(Model):
-    """A project's name and uid. Mirrors `v1ProjectMetadata`."""
+    """A project's name and UID. Mirrors `v1ProjectMetadata`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Reference:
-        """Name and uid."""
+        """The project's name and UID."""
         return self._get("metadata")
 
     @other_name
@@ -149,44 +149,44 @@ class Project(Model):
 
 
 class ProjectCleanUp(Model):
-    """How far the deletion of a project is. Mirrors `v1ProjectCleanUpStatus`."""
+    """The progress of the cleanup when a project is being deleted. Mirrors `v1ProjectCleanUpStatus`."""
 
     __slots__ = ()
 
     @property
     def cleaned_resources(self) -> list[str]:
-        """What has been deleted."""
+        """The resources that have been deleted so far."""
         return self._get("cleaned_resources")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the cleanup, as a free-form string from Palette."""
         return self._get("state")
 
 
 class ProjectDetails(Model):
-    """A project. Mirrors `v1Project`."""
+    """A project with its members, alerts and status. Mirrors `v1Project`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The project's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ProjectSpec:
-        """What it consists of."""
+        """The specification of the project."""
         return self._get("spec")
 
     @property
     def status(self) -> ProjectStatus:
-        """How it is."""
+        """The current status of the project."""
         return self._get("status")
 
     @other_name
@@ -201,44 +201,44 @@ class ProjectDetails(Model):
 
 
 class ProjectSpec(Model):
-    """Who may use a project. Mirrors `v1ProjectSpec`."""
+    """The members and alerts of a project. Mirrors `v1ProjectSpec`."""
 
     __slots__ = ()
 
     @property
     def alerts(self) -> list[Alert]:
-        """Who is notified when something is wrong."""
+        """The alerts that are configured for the project."""
         return self._get("alerts")
 
     @property
     def logo_url(self) -> str:
-        """The logo's address."""
+        """The URL of the project's logo."""
         return self._get("logo_url")
 
     @property
     def teams(self) -> list[TeamRoles]:
-        """The teams with their roles."""
+        """The teams in the project and their roles."""
         return self._get("teams")
 
     @property
     def users(self) -> list[UserRolesInProject]:
-        """The users with their roles."""
+        """The users in the project and their roles."""
         return self._get("users")
 
 
 class ProjectStatus(Model):
-    """Whether a project can be used. Mirrors `v1ProjectStatus`."""
+    """The status of a project. Mirrors `v1ProjectStatus`."""
 
     __slots__ = ()
 
     @property
     def clean_up_status(self) -> ProjectCleanUp | None:
-        """How far its deletion is."""
+        """The progress of the cleanup when the project is being deleted."""
         return self._get("clean_up_status")
 
     @property
     def is_disabled(self) -> bool:
-        """Whether it is disabled."""
+        """Whether the project is disabled."""
         return self._get("is_disabled")
 
 
@@ -249,12 +249,12 @@ class TeamRoles(Model):
 
     @property
     def roles(self) -> list[str]:
-        """The roles' uids."""
+        """The UIDs of the roles."""
         return self._get("roles")
 
     @property
     def team_uid(self) -> str:
-        """The team's uid."""
+        """The UID of the team."""
         return self._get("team_uid")
 
 
@@ -262,11 +262,11 @@ class TeamRolesOptions(TypedDict):
     """The roles of a team in a project. Mirrors `v1TeamRoleMap`."""
 
     roles: NotRequired[str | Sequence[str]]
-    """The roles' uids."""
+    """The UIDs of the roles."""
     team_uid: str | palette.Team
-    """The team's uid."""
+    """The UID of the team."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class UserRolesInProject(Model):
@@ -276,12 +276,12 @@ class UserRolesInProject(Model):
 
     @property
     def roles(self) -> list[str]:
-        """The roles' uids."""
+        """The UIDs of the roles."""
         return self._get("roles")
 
     @property
     def user_uid(self) -> str:
-        """The user's uid."""
+        """The UID of the user."""
         return self._get("user_uid")
 
 
@@ -289,15 +289,15 @@ class UserRolesOptions(TypedDict):
     """The roles of a user in a project. Mirrors `v1UserRoleMap`."""
 
     roles: NotRequired[str | Sequence[str]]
-    """The roles' uids."""
+    """The UIDs of the roles."""
     user_uid: str | palette.UserAccount | palette.UserSummary
-    """The user's uid."""
+    """The UID of the user."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class Projects(Calls):
-    """Projects."""
+    """Manages projects."""
 
     __slots__ = ()
 
@@ -311,16 +311,16 @@ class Projects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces who is notified of an alert. `get` shows the alerts of a project.
+        """Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
 
-        The component is what the alert is about, e.g. `ClusterHealth`.
+        `component` is the subject of the alert, such as `ClusterHealth`.
 
-        Mirrors `PUT /v1/projects/{uid}/alerts/{component}`.
+        Calls `PUT /v1/projects/{uid}/alerts/{component}`.
 
         Args:
-            channels: The ways; none removes the alert.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            channels: The notification channels. An empty list removes the alert.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -334,24 +334,24 @@ class Projects(Calls):
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Project]:
-        """Those that the key may see.
+        """Lists the projects that your API key can see.
 
-        Mirrors `GET /v1/dashboard/projects/metadata`.
+        Calls `GET /v1/dashboard/projects/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Projects.list", {}, timeout)
 
     @checked
     def find(self, name: str, *, timeout: float | timedelta | None = None) -> Project:
-        """The one with exactly this name.
+        """Finds a project by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a project with this name.
         """
         return self._client.invoke("Projects.find", {"name": name}, timeout)
 
@@ -362,12 +362,12 @@ class Projects(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ProjectDetails:
-        """One project with those who may use it.
+        """Gets a project, including its users and teams.
 
-        Mirrors `GET /v1/projects/{uid}`.
+        Calls `GET /v1/projects/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -387,19 +387,19 @@ class Projects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a project and returns its uid.
+        """Creates a project and returns its UID.
 
-        Mirrors `POST /v1/projects`.
+        Calls `POST /v1/projects`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            logo_uid: The logo's uid.
-            teams: The teams with their roles.
-            users: The users with their roles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the project.
+            annotations: The annotations of the project. The `description` annotation holds its description.
+            labels: The labels of the project. The Palette console shows them as tags.
+            logo_uid: The UID of the logo.
+            teams: The teams in the project and their roles.
+            users: The users in the project and their roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Projects.create", {
             "annotations": annotations,
@@ -427,17 +427,17 @@ class Projects(Calls):
     ) -> None:
         """Replaces a project's name, labels, users and teams.
 
-        Mirrors `PUT /v1/projects/{uid}`.
+        Calls `PUT /v1/projects/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            logo_uid: The logo's uid.
-            teams: The teams with their roles.
-            users: The users with their roles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the project.
+            annotations: The annotations of the project. The `description` annotation holds its description.
+            labels: The labels of the project. The Palette console shows them as tags.
+            logo_uid: The UID of the logo.
+            teams: The teams in the project and their roles.
+            users: The users in the project and their roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -466,17 +466,20 @@ class Projects(Calls):
     ) -> None:
         """Deletes a project.
 
-        Mirrors `DELETE /v1/projects/{uid}`.
+        Calls `DELETE /v1/projects/{uid}`.
 
         Args:
-            deleting_minutes: After how many minutes a cluster that is being deleted is given up.
-            provisioning_minutes: After how many minutes a cluster that is being provisioned is given up.
-            clean_up: Whether all that is in it is deleted first. By default a project that is in use stays.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            deleting_minutes: The number of minutes after which Palette stops waiting for a cluster that is being
+                deleted.
+            provisioning_minutes: The number of minutes after which Palette stops waiting for a cluster that is being
+                provisioned.
+            clean_up: Whether to delete all resources in the project first. By default, a project that contains
+                resources is not deleted.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while something is in it, unless that is to be deleted too.
+            `StateConflictError` if the project still contains resources and `clean_up` is not set.
         """
         self._client.invoke("Projects.delete", {
             "uid": uid,
@@ -493,12 +496,12 @@ class Projects(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.ProjectClusterSettings:
-        """What holds for all clusters of a project.
+        """Gets the settings that apply to all clusters in a project.
 
-        Mirrors `GET /v1/projects/{uid}/preferences/clusterSettings`.
+        Calls `GET /v1/projects/{uid}/preferences/clusterSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -515,15 +518,15 @@ class Projects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether nodes that fail are replaced by themselves in a project.
+        """Sets whether unhealthy nodes are replaced automatically in a project.
 
-        Mirrors `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+        Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
         Args:
-            is_disabled: Whether they are left as they are.
-            is_enabled: Whether the setting holds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_disabled: Whether auto-remediation is turned off, so that unhealthy nodes are not replaced.
+            is_enabled: Whether this setting is in effect.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -537,7 +540,7 @@ class Projects(Calls):
 
 
 class AsyncProjects(Calls):
-    """Projects."""
+    """Manages projects."""
 
     __slots__ = ()
 
@@ -551,16 +554,16 @@ class AsyncProjects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces who is notified of an alert. `get` shows the alerts of a project.
+        """Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
 
-        The component is what the alert is about, e.g. `ClusterHealth`.
+        `component` is the subject of the alert, such as `ClusterHealth`.
 
-        Mirrors `PUT /v1/projects/{uid}/alerts/{component}`.
+        Calls `PUT /v1/projects/{uid}/alerts/{component}`.
 
         Args:
-            channels: The ways; none removes the alert.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            channels: The notification channels. An empty list removes the alert.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -574,24 +577,24 @@ class AsyncProjects(Calls):
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Project]:
-        """Those that the key may see.
+        """Lists the projects that your API key can see.
 
-        Mirrors `GET /v1/dashboard/projects/metadata`.
+        Calls `GET /v1/dashboard/projects/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Projects.list", {}, timeout)
 
     @checked
     async def find(self, name: str, *, timeout: float | timedelta | None = None) -> Project:
-        """The one with exactly this name.
+        """Finds a project by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a project with this name.
         """
         return await self._client.invoke("Projects.find", {"name": name}, timeout)
 
@@ -602,12 +605,12 @@ class AsyncProjects(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> ProjectDetails:
-        """One project with those who may use it.
+        """Gets a project, including its users and teams.
 
-        Mirrors `GET /v1/projects/{uid}`.
+        Calls `GET /v1/projects/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -627,19 +630,19 @@ class AsyncProjects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a project and returns its uid.
+        """Creates a project and returns its UID.
 
-        Mirrors `POST /v1/projects`.
+        Calls `POST /v1/projects`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            logo_uid: The logo's uid.
-            teams: The teams with their roles.
-            users: The users with their roles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the project.
+            annotations: The annotations of the project. The `description` annotation holds its description.
+            labels: The labels of the project. The Palette console shows them as tags.
+            logo_uid: The UID of the logo.
+            teams: The teams in the project and their roles.
+            users: The users in the project and their roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Projects.create", {
             "annotations": annotations,
@@ -667,17 +670,17 @@ class AsyncProjects(Calls):
     ) -> None:
         """Replaces a project's name, labels, users and teams.
 
-        Mirrors `PUT /v1/projects/{uid}`.
+        Calls `PUT /v1/projects/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            logo_uid: The logo's uid.
-            teams: The teams with their roles.
-            users: The users with their roles.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the project.
+            annotations: The annotations of the project. The `description` annotation holds its description.
+            labels: The labels of the project. The Palette console shows them as tags.
+            logo_uid: The UID of the logo.
+            teams: The teams in the project and their roles.
+            users: The users in the project and their roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -706,17 +709,20 @@ class AsyncProjects(Calls):
     ) -> None:
         """Deletes a project.
 
-        Mirrors `DELETE /v1/projects/{uid}`.
+        Calls `DELETE /v1/projects/{uid}`.
 
         Args:
-            deleting_minutes: After how many minutes a cluster that is being deleted is given up.
-            provisioning_minutes: After how many minutes a cluster that is being provisioned is given up.
-            clean_up: Whether all that is in it is deleted first. By default a project that is in use stays.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            deleting_minutes: The number of minutes after which Palette stops waiting for a cluster that is being
+                deleted.
+            provisioning_minutes: The number of minutes after which Palette stops waiting for a cluster that is being
+                provisioned.
+            clean_up: Whether to delete all resources in the project first. By default, a project that contains
+                resources is not deleted.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while something is in it, unless that is to be deleted too.
+            `StateConflictError` if the project still contains resources and `clean_up` is not set.
         """
         await self._client.invoke("Projects.delete", {
             "uid": uid,
@@ -733,12 +739,12 @@ class AsyncProjects(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.ProjectClusterSettings:
-        """What holds for all clusters of a project.
+        """Gets the settings that apply to all clusters in a project.
 
-        Mirrors `GET /v1/projects/{uid}/preferences/clusterSettings`.
+        Calls `GET /v1/projects/{uid}/preferences/clusterSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.
@@ -755,15 +761,15 @@ class AsyncProjects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether nodes that fail are replaced by themselves in a project.
+        """Sets whether unhealthy nodes are replaced automatically in a project.
 
-        Mirrors `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+        Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
         Args:
-            is_disabled: Whether they are left as they are.
-            is_enabled: Whether the setting holds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_disabled: Whether auto-remediation is turned off, so that unhealthy nodes are not replaced.
+            is_enabled: Whether this setting is in effect.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such project.

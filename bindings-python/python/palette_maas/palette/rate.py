@@ -9,13 +9,13 @@ from .._model import Model, other_name
 
 
 RatePeriod = Literal["hourly", "monthly", "yearly"]
-"""How long a price is asked for.
+"""The period that a cost estimate covers.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `hourly`: An hour.
-* `monthly`: A month.
-* `yearly`: A year.
+* `hourly`: The cost per hour.
+* `monthly`: The cost per month.
+* `yearly`: The cost per year.
 """
 
 
@@ -26,7 +26,7 @@ class CloudInstanceType(Model):
 
     @property
     def category(self) -> str:
-        """The category."""
+        """The category of the machine type."""
         return self._get("category")
 
     @property
@@ -36,12 +36,12 @@ class CloudInstanceType(Model):
 
     @property
     def cpu(self) -> float:
-        """CPU cores."""
+        """The number of CPU cores."""
         return self._get("cpu")
 
     @property
     def gpu(self) -> float:
-        """GPUs."""
+        """The number of GPUs."""
         return self._get("gpu")
 
     @property
@@ -51,7 +51,7 @@ class CloudInstanceType(Model):
 
     @property
     def non_supported_zones(self) -> list[str]:
-        """The zones that lack it."""
+        """The zones in which the machine type is not available."""
         return self._get("non_supported_zones")
 
     @property
@@ -61,12 +61,12 @@ class CloudInstanceType(Model):
 
     @property
     def supported_architectures(self) -> list[str]:
-        """The architectures."""
+        """The CPU architectures that the machine type supports."""
         return self._get("supported_architectures")
 
     @property
     def kind(self) -> str:
-        """The kind."""
+        """The name of the machine type."""
         return self._get("kind")
 
     @other_name
@@ -76,23 +76,23 @@ class CloudInstanceType(Model):
 
 
 class CloudRate(Model):
-    """What a machine costs. Mirrors `v1CloudRate`."""
+    """The estimated cost of one machine. Mirrors `v1CloudRate`."""
 
     __slots__ = ()
 
     @property
     def compute(self) -> ComputeRate | None:
-        """The machine."""
+        """The compute cost of the machine."""
         return self._get("compute")
 
     @property
     def storage(self) -> list[StorageRate]:
-        """Its disks."""
+        """The cost of each of the machine's disks."""
         return self._get("storage")
 
     @property
     def total(self) -> float:
-        """All together, per hour."""
+        """The total cost, per hour."""
         return self._get("total")
 
 
@@ -113,28 +113,28 @@ class CloudResources(Model):
 
 
 class ClusterRate(Model):
-    """What a cluster costs. Mirrors `v1SpectroClusterRate`."""
+    """The estimated cost of a cluster. Mirrors `v1SpectroClusterRate`."""
 
     __slots__ = ()
 
     @property
     def node_pools(self) -> list[NodePoolRate]:
-        """What each node pool costs."""
+        """The estimated cost of each node pool."""
         return self._get("node_pools")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the cluster."""
         return self._get("name")
 
     @property
     def rate(self) -> palette.CloudCost:
-        """What the whole costs."""
+        """The estimated cost of the whole cluster."""
         return self._get("rate")
 
     @property
     def resources(self) -> CloudResources | None:
-        """The prices that were used."""
+        """The machine and disk prices that the estimate is based on."""
         return self._get("resources")
 
 
@@ -150,7 +150,7 @@ class ComputeRate(Model):
 
     @property
     def kind(self) -> str:
-        """The kind."""
+        """The machine type."""
         return self._get("kind")
 
     @other_name
@@ -182,7 +182,7 @@ class InstancePrice(Model):
 
     @property
     def os(self) -> str:
-        """The operating system."""
+        """The operating system that the price applies to."""
         return self._get("os")
 
     @property
@@ -192,13 +192,13 @@ class InstancePrice(Model):
 
 
 class NodePoolRate(Model):
-    """What a node pool costs. Mirrors `v1MachinePoolRate`."""
+    """The estimated cost of a node pool. Mirrors `v1MachinePoolRate`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the node pool."""
         return self._get("name")
 
     @property
@@ -208,7 +208,7 @@ class NodePoolRate(Model):
 
     @property
     def rate(self) -> CloudRate | None:
-        """What one node costs."""
+        """The estimated cost of one node."""
         return self._get("rate")
 
 
@@ -219,28 +219,28 @@ class StorageCost(Model):
 
     @property
     def discounted_usage(self) -> str:
-        """What is free."""
+        """The amount of usage that is free of charge."""
         return self._get("discounted_usage")
 
     @property
     def prices(self) -> list[StoragePrice]:
-        """The price by the amount."""
+        """The price tiers, by amount used."""
         return self._get("prices")
 
 
 class StoragePrice(Model):
-    """The price of a disk type up to an amount. Mirrors `v1StoragePrice`."""
+    """One price tier of a disk type. Mirrors `v1StoragePrice`."""
 
     __slots__ = ()
 
     @property
     def limit(self) -> str:
-        """The amount up to which it holds."""
+        """The upper usage limit of this price tier."""
         return self._get("limit")
 
     @property
     def price(self) -> str:
-        """The price."""
+        """The price in this tier."""
         return self._get("price")
 
 
@@ -251,7 +251,7 @@ class StorageRate(Model):
 
     @property
     def iops(self) -> float:
-        """Operations per second."""
+        """The I/O operations per second (IOPS) of the disk."""
         return self._get("iops")
 
     @property
@@ -266,12 +266,12 @@ class StorageRate(Model):
 
     @property
     def throughput(self) -> float:
-        """The throughput."""
+        """The throughput of the disk."""
         return self._get("throughput")
 
     @property
     def kind(self) -> str:
-        """The kind."""
+        """The disk type."""
         return self._get("kind")
 
     @other_name
@@ -287,22 +287,22 @@ class StorageType(Model):
 
     @property
     def cost(self) -> StorageCost | None:
-        """The cost."""
+        """The cost of storage capacity."""
         return self._get("cost")
 
     @property
     def iops_cost(self) -> StorageCost | None:
-        """The cost of operations."""
+        """The cost of I/O operations."""
         return self._get("iops_cost")
 
     @property
     def kind(self) -> str:
-        """The kind of resource."""
+        """The kind of storage."""
         return self._get("kind")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the disk type."""
         return self._get("name")
 
     @property

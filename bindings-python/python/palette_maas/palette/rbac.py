@@ -8,23 +8,23 @@ from .._model import Model, other_name
 
 
 class Rbac(Model):
-    """Role bindings on a cluster. Mirrors `v1ClusterRbac`."""
+    """A set of Kubernetes role bindings that Palette manages on a cluster. Mirrors `v1ClusterRbac`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The metadata of the role binding set, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> RbacSpec:
-        """Who may do what."""
+        """The role bindings in the set."""
         return self._get("spec")
 
     @property
     def status(self) -> ResourceStatus:
-        """Whether it could be done."""
+        """Any errors from applying the role bindings."""
         return self._get("status")
 
     @other_name
@@ -39,81 +39,81 @@ class Rbac(Model):
 
 
 class RbacSpec(Model):
-    """Who may do what on a cluster. Mirrors `v1ClusterRbacSpec`."""
+    """The contents of a set of role bindings. Mirrors `v1ClusterRbacSpec`."""
 
     __slots__ = ()
 
     @property
     def bindings(self) -> list[RoleBinding]:
-        """The bindings."""
+        """The role bindings in the set."""
         return self._get("bindings")
 
     @property
     def is_system(self) -> bool:
-        """Whether it is Palette's own."""
+        """Whether Palette created these role bindings for its own use."""
         return self._get("is_system")
 
     @property
     def related_object(self) -> palette.Reference | None:
-        """What it belongs to."""
+        """The resource that the set of role bindings belongs to."""
         return self._get("related_object")
 
 
 class ResourceError(Model):
-    """Why something could not be set up. Mirrors `v1ClusterResourceError`."""
+    """An error from applying a role binding or namespace quota. Mirrors `v1ClusterResourceError`."""
 
     __slots__ = ()
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the resource that failed."""
         return self._get("name")
 
     @property
     def resource_type(self) -> str:
-        """The kind of resource."""
+        """The type of the resource that failed."""
         return self._get("resource_type")
 
 
 class ResourceStatus(Model):
-    """Whether role bindings or limits of namespaces could be set up. Mirrors `v1ClusterRbacStatus`."""
+    """The result of applying role bindings or namespace quotas to a cluster. Mirrors `v1ClusterRbacStatus`."""
 
     __slots__ = ()
 
     @property
     def errors(self) -> list[ResourceError]:
-        """What went wrong."""
+        """The errors that occurred."""
         return self._get("errors")
 
 
 class RoleBinding(Model):
-    """Who gets which role. Mirrors `v1ClusterRbacBinding`."""
+    """A Kubernetes role binding, which grants a role to subjects. Mirrors `v1ClusterRbacBinding`."""
 
     __slots__ = ()
 
     @property
     def namespace(self) -> str:
-        """The namespace."""
+        """The namespace that a `RoleBinding` applies to."""
         return self._get("namespace")
 
     @property
     def role(self) -> RoleReference | None:
-        """The role."""
+        """The role that is granted."""
         return self._get("role")
 
     @property
     def subjects(self) -> list[Subject]:
-        """Who gets it."""
+        """The users, groups and service accounts that are granted the role."""
         return self._get("subjects")
 
     @property
     def kind(self) -> palette.BindingType | None:
-        """How far it reaches."""
+        """The kind of binding: `RoleBinding` or `ClusterRoleBinding`."""
         return self._get("kind")
 
     @other_name
@@ -123,39 +123,39 @@ class RoleBinding(Model):
 
 
 class RoleReference(Model):
-    """A role of Kubernetes. Mirrors `v1ClusterRoleRef`."""
+    """A reference to a Kubernetes `Role` or `ClusterRole`. Mirrors `v1ClusterRoleRef`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> palette.RoleKind | None:
-        """The kind of resource."""
+        """The kind of role: `Role` or `ClusterRole`."""
         return self._get("kind")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the role."""
         return self._get("name")
 
 
 class Subject(Model):
-    """Who gets a role. Mirrors `v1ClusterRbacSubjects`."""
+    """A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the subject."""
         return self._get("name")
 
     @property
     def namespace(self) -> str:
-        """The namespace."""
+        """The namespace of the service account."""
         return self._get("namespace")
 
     @property
     def kind(self) -> palette.SubjectType | None:
-        """The kind."""
+        """The kind of subject: user, group or service account."""
         return self._get("kind")
 
     @other_name

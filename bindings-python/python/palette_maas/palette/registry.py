@@ -13,80 +13,80 @@ from .._typing import NotRequired, TypedDict
 
 
 RegistryAuthType = Literal["noAuth", "basic", "token"]
-"""A way to log in to a registry. Mirrors `v1RegistryAuth.type`.
+"""The authentication method for a registry. Mirrors `v1RegistryAuth.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `noAuth`: None is needed.
-* `basic`: Name and password.
-* `token`: A token.
+* `noAuth`: No authentication.
+* `basic`: Basic authentication with a username and password.
+* `token`: Token authentication.
 """
 
 
 class Registry(Model):
-    """A registry at a glance. Mirrors `v1RegistryMetadata`."""
+    """A summary of a registry of any type. Mirrors `v1RegistryMetadata`."""
 
     __slots__ = ()
 
     @property
     def is_default(self) -> bool:
-        """Whether it is the default."""
+        """Whether this is the default registry."""
         return self._get("is_default")
 
     @property
     def is_private(self) -> bool:
-        """Whether a log-in is needed."""
+        """Whether the registry requires authentication."""
         return self._get("is_private")
 
     @property
     def kind(self) -> str:
-        """What it holds: `pack`, `helm` or `oci`."""
+        """The registry type: `pack`, `helm` or `oci`."""
         return self._get("kind")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the registry."""
         return self._get("name")
 
     @property
     def scope(self) -> str:
-        """Whom it belongs to."""
+        """The scope that owns the registry, such as `project`, `tenant` or `system`."""
         return self._get("scope")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the registry."""
         return self._get("uid")
 
 
 class RegistryAuth(Model):
-    """How to log in to a registry. Mirrors `v1RegistryAuth`."""
+    """The authentication settings for a registry. Mirrors `v1RegistryAuth`."""
 
     __slots__ = ()
 
     @property
     def password(self) -> str | None:
-        """The password."""
+        """The password for basic authentication."""
         return self._get("password")
 
     @property
     def tls(self) -> RegistryTls | None:
-        """How the connection is secured."""
+        """The TLS settings for the connection."""
         return self._get("tls")
 
     @property
     def token(self) -> str | None:
-        """The token."""
+        """The token for token authentication."""
         return self._get("token")
 
     @property
     def kind(self) -> RegistryAuthType | None:
-        """The way."""
+        """The authentication method."""
         return self._get("kind")
 
     @property
     def username(self) -> str:
-        """The user's name."""
+        """The username for basic authentication."""
         return self._get("username")
 
     @other_name
@@ -96,145 +96,145 @@ class RegistryAuth(Model):
 
 
 class RegistryAuthOptions(TypedDict):
-    """How to log in to a registry. Mirrors `v1RegistryAuth`."""
+    """The authentication settings for a registry. Mirrors `v1RegistryAuth`."""
 
     password: NotRequired[str | Secret[str]]
-    """The password."""
+    """The password for basic authentication."""
     ca: NotRequired[str]
-    """The certificate authority, in PEM."""
+    """The PEM-encoded CA certificate."""
     certificate: NotRequired[str]
-    """The client's certificate, in PEM."""
+    """The PEM-encoded client certificate."""
     tls: NotRequired[bool]
-    """Whether the connection is secured with what follows."""
+    """Whether the custom TLS settings are enabled."""
     insecure_skip_verify: NotRequired[bool]
-    """Whether the server's certificate is not checked."""
+    """Whether to skip verification of the server's TLS certificate."""
     key: NotRequired[str | Secret[str]]
-    """The client's key, in PEM."""
+    """The PEM-encoded client private key."""
     token: NotRequired[str | Secret[str]]
-    """The token."""
+    """The token for token authentication."""
     kind: NotRequired[RegistryAuthType]
-    """The way. By default none."""
+    """The authentication method. Default: no authentication."""
     username: NotRequired[str]
-    """The user's name."""
+    """The username for basic authentication."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class RegistrySync(Model):
-    """How far the packs of a registry have been read. Mirrors `v1RegistrySyncStatus`."""
+    """The synchronization status of a registry. Mirrors `v1RegistrySyncStatus`."""
 
     __slots__ = ()
 
     @property
     def is_sync_supported(self) -> bool:
-        """Whether its packs are read in advance."""
+        """Whether Palette synchronizes (indexes) the registry's packs."""
         return self._get("is_sync_supported")
 
     @property
     def last_run_time(self) -> datetime | None:
-        """When it was last tried."""
+        """When synchronization was last attempted."""
         return self._get("last_run_time")
 
     @property
     def last_synced_time(self) -> datetime | None:
-        """When it last succeeded."""
+        """When synchronization last succeeded."""
         return self._get("last_synced_time")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the synchronization, as a free-form string from Palette."""
         return self._get("state")
 
 
 class RegistryTls(Model):
-    """How the connection to a registry is secured. Mirrors `v1TlsConfiguration`."""
+    """The TLS settings for connecting to a registry. Mirrors `v1TlsConfiguration`."""
 
     __slots__ = ()
 
     @property
     def ca(self) -> str:
-        """The certificate authority, in PEM."""
+        """The PEM-encoded CA certificate."""
         return self._get("ca")
 
     @property
     def certificate(self) -> str:
-        """The client's certificate, in PEM."""
+        """The PEM-encoded client certificate."""
         return self._get("certificate")
 
     @property
     def enabled(self) -> bool:
-        """Whether it is on."""
+        """Whether the custom TLS settings are enabled."""
         return self._get("enabled")
 
     @property
     def insecure_skip_verify(self) -> bool:
-        """Whether the server's certificate is not checked."""
+        """Whether to skip verification of the server's TLS certificate."""
         return self._get("insecure_skip_verify")
 
     @property
     def key(self) -> str:
-        """The key."""
+        """The private key of the client certificate."""
         return self._get("key")
 
 
 class Registries(Calls):
-    """The registries of all kinds."""
+    """Lists and finds registries of all types."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[Registry]:
-        """All of them at a glance.
+        """Lists summaries of all registries.
 
-        Mirrors `GET /v1/registries/metadata`.
+        Calls `GET /v1/registries/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Registries.list", {}, timeout)
 
     @checked
     def find(self, name: str, *, timeout: float | timedelta | None = None) -> Registry:
-        """The one with exactly this name.
+        """Finds a registry by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a registry with this name.
         """
         return self._client.invoke("Registries.find", {"name": name}, timeout)
 
 
 class AsyncRegistries(Calls):
-    """The registries of all kinds."""
+    """Lists and finds registries of all types."""
 
     __slots__ = ()
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[Registry]:
-        """All of them at a glance.
+        """Lists summaries of all registries.
 
-        Mirrors `GET /v1/registries/metadata`.
+        Calls `GET /v1/registries/metadata`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Registries.list", {}, timeout)
 
     @checked
     async def find(self, name: str, *, timeout: float | timedelta | None = None) -> Registry:
-        """The one with exactly this name.
+        """Finds a registry by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a registry with this name.
         """
         return await self._client.invoke("Registries.find", {"name": name}, timeout)

@@ -10,55 +10,57 @@ from .._model import Model, other_name
 
 
 RepaveState = Literal["Pending", "Approved", "Reverted"]
-"""Where a repave is. Mirrors `v1ClusterRepaveState`.
+"""The approval state of a repave. Mirrors `v1ClusterRepaveState`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Pending`: It waits for approval.
-* `Approved`: It was approved.
-* `Reverted`: The change was undone.
+* `Pending`: The repave is waiting for approval.
+* `Approved`: The repave was approved.
+* `Reverted`: The change that required the repave was reverted.
 """
 
 
 class PackDifference(Model):
-    """How a pack differs. Mirrors `v1SpectroClusterPackDiff`."""
+    """The difference between the current and target configuration of a pack. Mirrors `v1SpectroClusterPackDiff`."""
 
     __slots__ = ()
 
     @property
     def current(self) -> palette.Pack | None:
-        """The pack as it is."""
+        """The current pack."""
         return self._get("current")
 
     @property
     def target(self) -> palette.Pack | None:
-        """The pack as it is to be."""
+        """The pack after the change."""
         return self._get("target")
 
     @property
     def diff_config_keys(self) -> list[str]:
-        """The keys that differ."""
+        """The configuration keys whose values differ."""
         return self._get("diff_config_keys")
 
 
 class Repave(Model):
-    """A repave. Mirrors `v1SpectroClusterRepave`."""
+    """A repave: a rolling replacement of a cluster's nodes that is caused by a configuration change. Mirrors
+    `v1SpectroClusterRepave`.
+    """
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The repave's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> RepaveSpec:
-        """Why it is needed."""
+        """The cause of the repave."""
         return self._get("spec")
 
     @property
     def status(self) -> RepaveStatus:
-        """Where it is."""
+        """The current status of the repave."""
         return self._get("status")
 
     @other_name
@@ -79,73 +81,73 @@ class RepaveReason(Model):
 
     @property
     def code(self) -> str:
-        """One word."""
+        """A short machine-readable code for the reason."""
         return self._get("code")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def pack(self) -> PackDifference | None:
-        """The pack that differs."""
+        """The pack change that requires the repave."""
         return self._get("pack")
 
 
 class RepaveSpec(Model):
-    """Why a repave is needed. Mirrors `v1SpectroClusterRepaveSpec`."""
+    """The cause of a repave. Mirrors `v1SpectroClusterRepaveSpec`."""
 
     __slots__ = ()
 
     @property
     def reasons(self) -> list[RepaveReason]:
-        """The reasons."""
+        """The reasons why the repave is required."""
         return self._get("reasons")
 
     @property
     def source(self) -> str:
-        """Who caused it."""
+        """The source of the change that requires the repave."""
         return self._get("source")
 
     @property
     def spectro_cluster_uid(self) -> str:
-        """The cluster."""
+        """The UID of the cluster."""
         return self._get("spectro_cluster_uid")
 
 
 class RepaveStatus(Model):
-    """Where a repave is. Mirrors `v1SpectroClusterRepaveStatus`."""
+    """The status of a repave. Mirrors `v1SpectroClusterRepaveStatus`."""
 
     __slots__ = ()
 
     @property
     def state(self) -> RepaveState | None:
-        """Where it is."""
+        """The approval state of the repave."""
         return self._get("state")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def repave_transition_time(self) -> datetime | None:
-        """When that last changed."""
+        """When the state of the repave last changed."""
         return self._get("repave_transition_time")
 
 
 class RepaveValidation(Model):
-    """Whether a change would need a repave. Mirrors `v1SpectroClusterRepaveValidationResponse`."""
+    """The result of checking whether a change requires a repave. Mirrors `v1SpectroClusterRepaveValidationResponse`."""
 
     __slots__ = ()
 
     @property
     def is_repave_required(self) -> bool:
-        """Whether nodes would be replaced."""
+        """Whether the change would replace nodes."""
         return self._get("is_repave_required")
 
     @property
     def reasons(self) -> list[RepaveReason]:
-        """Why."""
+        """The reasons why a repave is required."""
         return self._get("reasons")

@@ -36,56 +36,56 @@ LimitedResource = Literal[
     "spcpolicy",
     "clustertemplate",
 ]
-"""A kind of resource with a limit. Mirrors `v1ResourceLimitType`.
+"""A kind of resource that a tenant limit applies to. Mirrors `v1ResourceLimitType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `user`: Users.
-* `project`: Projects.
-* `apiKey`: API keys.
-* `team`: Teams.
-* `role`: Roles.
-* `cloudaccount`: Cloud accounts.
-* `clusterprofile`: Cluster profiles.
-* `workspace`: Workspaces.
-* `registry`: Registries.
-* `privategateway`: Private cloud gateways.
-* `location`: Backup locations.
-* `certificate`: Certificates.
-* `macro`: Macros.
-* `sshkey`: SSH keys.
-* `alert`: Alerts.
-* `spectrocluster`: Clusters.
-* `edgehost`: Edge hosts.
-* `appprofile`: Application profiles.
-* `appdeployment`: Application deployments.
-* `edgetoken`: Registration tokens of edge hosts.
-* `clustergroup`: Cluster groups.
-* `filter`: Tag filters.
-* `systemadmin`: Administrators of the installation.
-* `spcpolicy`: Maintenance policies.
-* `clustertemplate`: Cluster templates.
+* `user`: The limit on the number of users.
+* `project`: The limit on the number of projects.
+* `apiKey`: The limit on the number of API keys.
+* `team`: The limit on the number of teams.
+* `role`: The limit on the number of roles.
+* `cloudaccount`: The limit on the number of cloud accounts.
+* `clusterprofile`: The limit on the number of cluster profiles.
+* `workspace`: The limit on the number of workspaces.
+* `registry`: The limit on the number of registries.
+* `privategateway`: The limit on the number of private cloud gateways.
+* `location`: The limit on the number of backup locations.
+* `certificate`: The limit on the number of certificates.
+* `macro`: The limit on the number of macros.
+* `sshkey`: The limit on the number of SSH keys.
+* `alert`: The limit on the number of alerts.
+* `spectrocluster`: The limit on the number of clusters.
+* `edgehost`: The limit on the number of edge hosts.
+* `appprofile`: The limit on the number of application profiles.
+* `appdeployment`: The limit on the number of application deployments.
+* `edgetoken`: The limit on the number of registration tokens of edge hosts.
+* `clustergroup`: The limit on the number of cluster groups.
+* `filter`: The limit on the number of tag filters.
+* `systemadmin`: The limit on the number of administrators of the installation.
+* `spcpolicy`: The limit on the number of maintenance policies.
+* `clustertemplate`: The limit on the number of cluster templates.
 """
 
 
 class ResourceLimit(Model):
-    """How many resources of a kind there may be. Mirrors `v1TenantResourceLimit`."""
+    """The tenant's limit for one kind of resource. Mirrors `v1TenantResourceLimit`."""
 
     __slots__ = ()
 
     @property
     def kind(self) -> LimitedResource | None:
-        """The kind."""
+        """The kind of resource that the limit applies to."""
         return self._get("kind")
 
     @property
     def label(self) -> str:
-        """What people see."""
+        """The display name of the resource kind."""
         return self._get("label")
 
     @property
     def limit(self) -> float:
-        """The most that there may be."""
+        """Maximum number of resources of this kind."""
         return self._get("limit")
 
     @property
@@ -95,11 +95,11 @@ class ResourceLimit(Model):
 
 
 class ResourceLimitOptions(TypedDict):
-    """How many resources of a kind there may be. Mirrors `v1TenantResourceLimitEntity`."""
+    """The desired limit for one kind of resource. Mirrors `v1TenantResourceLimitEntity`."""
 
     kind: LimitedResource
-    """The kind."""
+    """The kind of resource that the limit applies to."""
     limit: int
-    """The most that there may be."""
+    """Maximum number of resources of this kind."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -16,33 +16,33 @@ from .._typing import NotRequired, TypedDict
 
 
 RoleOrigin = Literal["system", "user"]
-"""Who made a role. Mirrors `v1RoleSpec.type`.
+"""Whether a role is built in or user-defined. Mirrors `v1RoleSpec.type`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `system`: Palette itself.
-* `user`: A user.
+* `system`: A role that is built into Palette.
+* `user`: A custom role that a user created.
 """
 
 
 class Permission(Model):
-    """Permissions that belong together. Mirrors `v1Permission`."""
+    """A group of related Palette permissions. Mirrors `v1Permission`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the permission group."""
         return self._get("name")
 
     @property
     def permissions(self) -> list[str]:
-        """The permissions, e.g. `cluster.create`."""
+        """The permissions, such as `cluster.create`."""
         return self._get("permissions")
 
     @property
     def scope(self) -> palette.Scope | None:
-        """Whom it belongs to."""
+        """The scope that the permission group applies to."""
         return self._get("scope")
 
 
@@ -53,7 +53,7 @@ class ProjectRoles(Model):
 
     @property
     def inherited_roles(self) -> list[palette.Reference]:
-        """The roles that come from teams."""
+        """The roles that are inherited from teams."""
         return self._get("inherited_roles")
 
     @property
@@ -63,59 +63,61 @@ class ProjectRoles(Model):
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The roles."""
+        """The assigned roles."""
         return self._get("roles")
 
     @property
     def uid(self) -> str:
-        """The project's uid."""
+        """The UID of the project."""
         return self._get("uid")
 
 
 class ResourceRoles(Model):
-    """Roles that hold for resources with certain tags. Mirrors `v1ResourceRolesEntity`."""
+    """An assignment of resource roles, which apply only to resources that match tag filters. Mirrors
+    `v1ResourceRolesEntity`.
+    """
 
     __slots__ = ()
 
     @property
     def filter_refs(self) -> list[palette.Reference]:
-        """The tag filters that it holds for."""
+        """The tag filters that select the resources."""
         return self._get("filter_refs")
 
     @property
     def project_uids(self) -> list[palette.Reference]:
-        """The projects that it holds for."""
+        """The projects that the roles apply to."""
         return self._get("project_uids")
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The roles."""
+        """The assigned roles."""
         return self._get("roles")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the role assignment."""
         return self._get("uid")
 
 
 class Role(Model):
-    """A role. Mirrors `v1Role`."""
+    """A Palette role: a named set of permissions. Mirrors `v1Role`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The role's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> RoleSpec:
-        """What it consists of."""
+        """The specification of the role."""
         return self._get("spec")
 
     @property
     def status(self) -> RoleStatus:
-        """How it is."""
+        """The current status of the role."""
         return self._get("status")
 
     @other_name
@@ -130,23 +132,23 @@ class Role(Model):
 
 
 class RoleSpec(Model):
-    """What a role allows. Mirrors `v1RoleSpec`."""
+    """The permissions and scope of a role. Mirrors `v1RoleSpec`."""
 
     __slots__ = ()
 
     @property
     def permissions(self) -> list[str]:
-        """The permissions, e.g. `cluster.create`."""
+        """The permissions, such as `cluster.create`."""
         return self._get("permissions")
 
     @property
     def scope(self) -> palette.Scope | None:
-        """Whom it belongs to."""
+        """The scope that the role applies to."""
         return self._get("scope")
 
     @property
     def origin(self) -> RoleOrigin | None:
-        """Who made it."""
+        """Whether the role is built in or user-defined."""
         return self._get("origin")
 
     @other_name
@@ -156,13 +158,13 @@ class RoleSpec(Model):
 
 
 class RoleStatus(Model):
-    """Whether a role can be used. Mirrors `v1RoleStatus`."""
+    """The status of a role. Mirrors `v1RoleStatus`."""
 
     __slots__ = ()
 
     @property
     def is_enabled(self) -> bool:
-        """Whether it is on."""
+        """Whether the role is enabled."""
         return self._get("is_enabled")
 
 
@@ -170,15 +172,15 @@ class RolesInProject(TypedDict):
     """The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`."""
 
     project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles
-    """The project's uid."""
+    """The UID of the project."""
     roles: NotRequired[str | Sequence[str]]
-    """The roles' uids."""
+    """The UIDs of the roles."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class Roles(Calls):
-    """Roles."""
+    """Manages roles."""
 
     __slots__ = ()
 
@@ -192,16 +194,17 @@ class Roles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[Role]:
-        """All of them, page by page.
+        """Lists the roles, one page at a time.
 
-        Mirrors `GET /v1/roles`.
+        Calls `GET /v1/roles`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "Roles.list", {
             "filters": filters,
@@ -212,12 +215,12 @@ class Roles(Calls):
 
     @checked
     def get(self, uid: str | Role, *, timeout: float | timedelta | None = None) -> Role:
-        """One role.
+        """Gets a role.
 
-        Mirrors `GET /v1/roles/{uid}`.
+        Calls `GET /v1/roles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such role.
@@ -237,19 +240,19 @@ class Roles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a role and returns its uid.
+        """Creates a role and returns its UID.
 
-        Mirrors `POST /v1/roles`.
+        Calls `POST /v1/roles`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            permissions: The permissions, e.g. `cluster.create`.
-            scope: Where it holds.
-            origin: Who made it. By default a user.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the role.
+            annotations: The annotations of the role.
+            labels: The labels of the role. The Palette console shows them as tags.
+            permissions: The permissions, such as `cluster.create`.
+            scope: The scope that the role applies to.
+            origin: Whether the role is built in or user-defined. Default: user-defined.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Roles.create", {
             "annotations": annotations,
@@ -277,17 +280,17 @@ class Roles(Calls):
     ) -> None:
         """Replaces a role.
 
-        Mirrors `PUT /v1/roles/{uid}`.
+        Calls `PUT /v1/roles/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            permissions: The permissions, e.g. `cluster.create`.
-            scope: Where it holds.
-            origin: Who made it. By default a user.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the role.
+            annotations: The annotations of the role.
+            labels: The labels of the role. The Palette console shows them as tags.
+            permissions: The permissions, such as `cluster.create`.
+            scope: The scope that the role applies to.
+            origin: Whether the role is built in or user-defined. Default: user-defined.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such role.
@@ -307,10 +310,10 @@ class Roles(Calls):
     def delete(self, uid: str | Role, *, timeout: float | timedelta | None = None) -> None:
         """Deletes a role.
 
-        Mirrors `DELETE /v1/roles/{uid}`.
+        Calls `DELETE /v1/roles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such role.
@@ -324,18 +327,18 @@ class Roles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Permission]:
-        """The permissions that roles can be made of.
+        """Lists the permissions that can be included in a role.
 
-        Mirrors `GET /v1/permissions`.
+        Calls `GET /v1/permissions`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Roles.permissions", {"scope": scope}, timeout)
 
 
 class AsyncRoles(Calls):
-    """Roles."""
+    """Manages roles."""
 
     __slots__ = ()
 
@@ -349,16 +352,17 @@ class AsyncRoles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[Role]:
-        """All of them, page by page.
+        """Lists the roles, one page at a time.
 
-        Mirrors `GET /v1/roles`.
+        Calls `GET /v1/roles`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "Roles.list", {
             "filters": filters,
@@ -369,12 +373,12 @@ class AsyncRoles(Calls):
 
     @checked
     async def get(self, uid: str | Role, *, timeout: float | timedelta | None = None) -> Role:
-        """One role.
+        """Gets a role.
 
-        Mirrors `GET /v1/roles/{uid}`.
+        Calls `GET /v1/roles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such role.
@@ -394,19 +398,19 @@ class AsyncRoles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a role and returns its uid.
+        """Creates a role and returns its UID.
 
-        Mirrors `POST /v1/roles`.
+        Calls `POST /v1/roles`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            permissions: The permissions, e.g. `cluster.create`.
-            scope: Where it holds.
-            origin: Who made it. By default a user.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the role.
+            annotations: The annotations of the role.
+            labels: The labels of the role. The Palette console shows them as tags.
+            permissions: The permissions, such as `cluster.create`.
+            scope: The scope that the role applies to.
+            origin: Whether the role is built in or user-defined. Default: user-defined.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Roles.create", {
             "annotations": annotations,
@@ -434,17 +438,17 @@ class AsyncRoles(Calls):
     ) -> None:
         """Replaces a role.
 
-        Mirrors `PUT /v1/roles/{uid}`.
+        Calls `PUT /v1/roles/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            permissions: The permissions, e.g. `cluster.create`.
-            scope: Where it holds.
-            origin: Who made it. By default a user.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the role.
+            annotations: The annotations of the role.
+            labels: The labels of the role. The Palette console shows them as tags.
+            permissions: The permissions, such as `cluster.create`.
+            scope: The scope that the role applies to.
+            origin: Whether the role is built in or user-defined. Default: user-defined.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such role.
@@ -464,10 +468,10 @@ class AsyncRoles(Calls):
     async def delete(self, uid: str | Role, *, timeout: float | timedelta | None = None) -> None:
         """Deletes a role.
 
-        Mirrors `DELETE /v1/roles/{uid}`.
+        Calls `DELETE /v1/roles/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such role.
@@ -481,11 +485,11 @@ class AsyncRoles(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Permission]:
-        """The permissions that roles can be made of.
+        """Lists the permissions that can be included in a role.
 
-        Mirrors `GET /v1/permissions`.
+        Calls `GET /v1/permissions`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Roles.permissions", {"scope": scope}, timeout)

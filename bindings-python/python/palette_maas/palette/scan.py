@@ -9,53 +9,53 @@ from .._model import Model, other_name
 
 
 BillFormat = Literal["cyclonedx-json", "github-json", "spdx-json", "syft-json"]
-"""The format of a software bill of materials. Mirrors `v1ClusterComplianceScanSyftDriverConfig.format`.
+"""The format of a software bill of materials (SBOM). Mirrors `v1ClusterComplianceScanSyftDriverConfig.format`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `cyclonedx-json`: CycloneDX.
-* `github-json`: GitHub's.
-* `spdx-json`: SPDX.
-* `syft-json`: Syft's own.
+* `cyclonedx-json`: The CycloneDX JSON format.
+* `github-json`: The GitHub JSON format.
+* `spdx-json`: The SPDX JSON format.
+* `syft-json`: Syft's native JSON format.
 """
 
 
 ScanScope = Literal["cluster", "namespace", "label-selector", "pod"]
-"""What a software bill of materials is made of. Mirrors `v1ClusterComplianceScanSyftDriverConfig.scope`.
+"""The part of a cluster that an SBOM scan covers. Mirrors `v1ClusterComplianceScanSyftDriverConfig.scope`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `cluster`: Of the whole cluster.
-* `namespace`: Of one namespace.
-* `label-selector`: Of the pods with these labels.
-* `pod`: Of one pod.
+* `cluster`: Scan the whole cluster.
+* `namespace`: Scan one namespace.
+* `label-selector`: Scan the pods that match a label selector.
+* `pod`: Scan one pod.
 """
 
 
 class ScanConfig(Model):
-    """When a scan runs by itself. Mirrors `v1ComplianceScanConfig`."""
+    """The schedule of a compliance scan. Mirrors `v1ComplianceScanConfig`."""
 
     __slots__ = ()
 
     @property
     def schedule(self) -> palette.Schedule | None:
-        """When, in cron's syntax."""
+        """The schedule, as a cron expression."""
         return self._get("schedule")
 
 
 class ScanSchedule(Model):
-    """Which scans run by themselves. Mirrors `v1ClusterComplianceScan`."""
+    """The scheduled compliance scans of a cluster. Mirrors `v1ClusterComplianceScan`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The scan schedule's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ScanScheduleSpec:
-        """The kinds of scans."""
+        """The schedule for each type of scan."""
         return self._get("spec")
 
     @other_name
@@ -70,32 +70,32 @@ class ScanSchedule(Model):
 
 
 class ScanScheduleSpec(Model):
-    """The kinds of scans that run by themselves. Mirrors `v1ClusterComplianceScanSpec`."""
+    """The schedule for each type of compliance scan on a cluster. Mirrors `v1ClusterComplianceScanSpec`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def scans(self) -> dict[str, ScheduledScan]:
-        """Each kind: `kube-bench`, `kube-hunter`, `sonobuoy`."""
+        """The scheduled scans, keyed by type: `kube-bench`, `kube-hunter` or `sonobuoy`."""
         return self._get("scans")
 
 
 class ScheduledScan(Model):
-    """A kind of scan that runs by itself. Mirrors `v1ComplianceScanDriverSpec`."""
+    """One scheduled type of compliance scan. Mirrors `v1ComplianceScanDriverSpec`."""
 
     __slots__ = ()
 
     @property
     def config(self) -> ScanConfig | None:
-        """The configuration."""
+        """The schedule of the scan."""
         return self._get("config")
 
     @property
     def is_cluster_config(self) -> bool:
-        """Whether it is the cluster's own configuration."""
+        """Whether the schedule is configured on the cluster itself."""
         return self._get("is_cluster_config")

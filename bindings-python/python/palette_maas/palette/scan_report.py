@@ -9,84 +9,84 @@ from .._model import Model, other_name
 
 
 class KubeBenchFinding(Model):
-    """A test of configuration security. Mirrors `v1KubeBenchLog`."""
+    """The result of one kube-bench check. Mirrors `v1KubeBenchLog`."""
 
     __slots__ = ()
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the finding."""
         return self._get("description")
 
     @property
     def expected(self) -> str:
-        """What is expected."""
+        """The result that the check expects."""
         return self._get("expected")
 
     @property
     def remediation(self) -> str:
-        """What to do."""
+        """Instructions for fixing a failed check."""
         return self._get("remediation")
 
     @property
     def state(self) -> str:
-        """How it ended: `PASS`, `FAIL`, `WARN` or `INFO`."""
+        """The result of the check: `PASS`, `FAIL`, `WARN` or `INFO`."""
         return self._get("state")
 
     @property
     def test_id(self) -> str:
-        """The test's number."""
+        """The ID of the test."""
         return self._get("test_id")
 
     @property
     def value(self) -> str:
-        """What was found."""
+        """The actual value that the check found."""
         return self._get("value")
 
 
 class KubeBenchNode(Model):
-    """What was found on one node. Mirrors `v1KubeBenchReport`."""
+    """The kube-bench results for one node. Mirrors `v1KubeBenchReport`."""
 
     __slots__ = ()
 
     @property
     def failed(self) -> int:
-        """How many failed."""
+        """The number of checks that failed."""
         return self._get("failed")
 
     @property
     def info(self) -> int:
-        """How many only inform."""
+        """The number of informational checks."""
         return self._get("info")
 
     @property
     def findings(self) -> list[KubeBenchFinding]:
-        """What was tested."""
+        """The result of each check."""
         return self._get("findings")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the node."""
         return self._get("name")
 
     @property
     def passed(self) -> int:
-        """How many passed."""
+        """The number of checks that passed."""
         return self._get("passed")
 
     @property
     def time(self) -> datetime | None:
-        """When."""
+        """When the results were recorded."""
         return self._get("time")
 
     @property
     def kind(self) -> str:
-        """The kind."""
+        """The type of the kube-bench report."""
         return self._get("kind")
 
     @property
     def warned(self) -> int:
-        """How many warn."""
+        """The number of checks that produced a warning."""
         return self._get("warned")
 
     @other_name
@@ -96,23 +96,23 @@ class KubeBenchNode(Model):
 
 
 class KubeBenchReport(Model):
-    """A report on configuration security (CIS). Mirrors `v1ClusterScanLogKubeBench`."""
+    """A kube-bench report on CIS configuration security. Mirrors `v1ClusterScanLogKubeBench`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The report's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ScanReportSpec:
-        """Which cluster it is about."""
+        """The cluster and scan type of the report."""
         return self._get("spec")
 
     @property
     def status(self) -> KubeBenchStatus:
-        """What was found."""
+        """The state and findings of the scan."""
         return self._get("status")
 
     @other_name
@@ -127,137 +127,137 @@ class KubeBenchReport(Model):
 
 
 class KubeBenchStatus(Model):
-    """What was found on configuration security. Mirrors `v1ClusterKubeBenchLogStatus`."""
+    """The state and findings of a kube-bench scan. Mirrors `v1ClusterKubeBenchLogStatus`."""
 
     __slots__ = ()
 
     @property
     def actor(self) -> palette.Actor | None:
-        """Who asked for it."""
+        """The user or system component that made the request."""
         return self._get("actor")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def nodes(self) -> dict[str, KubeBenchNode]:
-        """What was found on each node."""
+        """The kube-bench results for each node."""
         return self._get("nodes")
 
     @property
     def request_uid(self) -> str:
-        """The uid of the request."""
+        """The UID of the scan request."""
         return self._get("request_uid")
 
     @property
     def scan_time(self) -> ScanTime | None:
-        """When it ran."""
+        """The start and end time of the scan."""
         return self._get("scan_time")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the scan, as a free-form string from Palette."""
         return self._get("state")
 
 
 class KubeHunterCounts(Model):
-    """How many vulnerabilities there are, by how grave they are. Mirrors `v1KubeHunterVulnerabilities`."""
+    """The number of vulnerabilities, by severity. Mirrors `v1KubeHunterVulnerabilities`."""
 
     __slots__ = ()
 
     @property
     def high(self) -> int:
-        """Grave ones."""
+        """The number of high-severity vulnerabilities."""
         return self._get("high")
 
     @property
     def low(self) -> int:
-        """Small ones."""
+        """The number of low-severity vulnerabilities."""
         return self._get("low")
 
     @property
     def medium(self) -> int:
-        """Medium ones."""
+        """The number of medium-severity vulnerabilities."""
         return self._get("medium")
 
 
 class KubeHunterFinding(Model):
-    """A vulnerability. Mirrors `v1KubeHunterLog`."""
+    """A vulnerability that kube-hunter found. Mirrors `v1KubeHunterLog`."""
 
     __slots__ = ()
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the finding."""
         return self._get("description")
 
     @property
     def evidence(self) -> str:
-        """What shows it."""
+        """The evidence for the vulnerability."""
         return self._get("evidence")
 
     @property
     def reference(self) -> str:
-        """Where to read more."""
+        """A link to more information about the vulnerability."""
         return self._get("reference")
 
     @property
     def severity(self) -> str:
-        """How grave it is; a free word."""
+        """The severity, as a free-form string."""
         return self._get("severity")
 
     @property
     def test_id(self) -> str:
-        """The test's number."""
+        """The ID of the test."""
         return self._get("test_id")
 
     @property
     def vulnerability(self) -> str:
-        """The vulnerability."""
+        """The name of the vulnerability."""
         return self._get("vulnerability")
 
 
 class KubeHunterNode(Model):
-    """What was found in one place. Mirrors `v1KubeHunterReport`."""
+    """The kube-hunter results for one scanned location. Mirrors `v1KubeHunterReport`."""
 
     __slots__ = ()
 
     @property
     def findings(self) -> list[KubeHunterFinding]:
-        """The vulnerabilities."""
+        """The vulnerabilities that were found."""
         return self._get("findings")
 
     @property
     def time(self) -> datetime | None:
-        """When."""
+        """When the results were recorded."""
         return self._get("time")
 
     @property
     def counts(self) -> KubeHunterCounts | None:
-        """How many, by how grave they are."""
+        """The number of vulnerabilities, by severity."""
         return self._get("counts")
 
 
 class KubeHunterReport(Model):
-    """A report on penetration tests. Mirrors `v1ClusterScanLogKubeHunter`."""
+    """A kube-hunter penetration test report. Mirrors `v1ClusterScanLogKubeHunter`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The report's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ScanReportSpec:
-        """Which cluster it is about."""
+        """The cluster and scan type of the report."""
         return self._get("spec")
 
     @property
     def status(self) -> KubeHunterStatus:
-        """What was found."""
+        """The state and findings of the scan."""
         return self._get("status")
 
     @other_name
@@ -272,189 +272,189 @@ class KubeHunterReport(Model):
 
 
 class KubeHunterStatus(Model):
-    """What was found by penetration tests. Mirrors `v1ClusterKubeHunterLogStatus`."""
+    """The state and findings of a kube-hunter scan. Mirrors `v1ClusterKubeHunterLogStatus`."""
 
     __slots__ = ()
 
     @property
     def actor(self) -> palette.Actor | None:
-        """Who asked for it."""
+        """The user or system component that made the request."""
         return self._get("actor")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def nodes(self) -> dict[str, KubeHunterNode]:
-        """What was found, by where it was looked for."""
+        """The kube-hunter results for each scanned location."""
         return self._get("nodes")
 
     @property
     def request_uid(self) -> str:
-        """The uid of the request."""
+        """The UID of the scan request."""
         return self._get("request_uid")
 
     @property
     def scan_time(self) -> ScanTime | None:
-        """When it ran."""
+        """The start and end time of the scan."""
         return self._get("scan_time")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the scan, as a free-form string from Palette."""
         return self._get("state")
 
 
 class ScanReportSpec(Model):
-    """Which cluster a report is about. Mirrors `v1ClusterComplianceScanLogSpec`."""
+    """The cluster and scan type of a report. Mirrors `v1ClusterComplianceScanLogSpec`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def driver_type(self) -> str:
-        """The kind of scan."""
+        """The type of scan, such as `kube-bench`."""
         return self._get("driver_type")
 
 
 class ScanReports(Model):
-    """Reports of scans by their kind. Mirrors `v1ClusterComplianceScanLogs`."""
+    """The compliance scan reports of a cluster, grouped by scan type. Mirrors `v1ClusterComplianceScanLogs`."""
 
     __slots__ = ()
 
     @property
     def kube_bench(self) -> list[KubeBenchReport]:
-        """Configuration security."""
+        """The kube-bench (CIS configuration security) reports."""
         return self._get("kube_bench")
 
     @property
     def kube_hunter(self) -> list[KubeHunterReport]:
-        """Penetration tests."""
+        """The kube-hunter (penetration test) reports."""
         return self._get("kube_hunter")
 
     @property
     def sonobuoy(self) -> list[SonobuoyReport]:
-        """Conformance."""
+        """The Sonobuoy (conformance) reports."""
         return self._get("sonobuoy")
 
     @property
     def syft(self) -> list[SyftReport]:
-        """Software bills of materials."""
+        """The Syft (software bill of materials) reports."""
         return self._get("syft")
 
 
 class ScanTime(Model):
-    """When a scan ran. Mirrors `v1ClusterScanTime`."""
+    """The start and end time of a scan. Mirrors `v1ClusterScanTime`."""
 
     __slots__ = ()
 
     @property
     def end_time(self) -> datetime | None:
-        """When it ended."""
+        """When the scan finished."""
         return self._get("end_time")
 
     @property
     def start_time(self) -> datetime | None:
-        """When it began."""
+        """When the scan started."""
         return self._get("start_time")
 
 
 class SonobuoyFinding(Model):
-    """A test of conformance. Mirrors `v1SonobuoyLog`."""
+    """The result of one conformance test. Mirrors `v1SonobuoyLog`."""
 
     __slots__ = ()
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the finding."""
         return self._get("description")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def output(self) -> str:
-        """What it printed."""
+        """The output of the test."""
         return self._get("output")
 
     @property
     def path(self) -> str:
-        """The file."""
+        """The file path of the test."""
         return self._get("path")
 
     @property
     def state(self) -> str:
-        """How it ended; a free word."""
+        """The result, as a free-form string."""
         return self._get("state")
 
 
 class SonobuoyPlugin(Model):
-    """What one plugin found. Mirrors `v1SonobuoyReport`."""
+    """The results of one Sonobuoy plugin. Mirrors `v1SonobuoyReport`."""
 
     __slots__ = ()
 
     @property
     def failed(self) -> int:
-        """How many failed."""
+        """The number of checks that failed."""
         return self._get("failed")
 
     @property
     def findings(self) -> list[SonobuoyFinding]:
-        """What was tested."""
+        """The result of each check."""
         return self._get("findings")
 
     @property
     def node(self) -> str:
-        """The node."""
+        """The node that the plugin ran on."""
         return self._get("node")
 
     @property
     def passed(self) -> int:
-        """How many passed."""
+        """The number of checks that passed."""
         return self._get("passed")
 
     @property
     def plugin(self) -> str:
-        """The plugin."""
+        """The name of the plugin."""
         return self._get("plugin")
 
     @property
     def state(self) -> str:
-        """How it ended; a free word."""
+        """The result, as a free-form string."""
         return self._get("state")
 
     @property
     def total(self) -> int:
-        """How many tests there are."""
+        """The total number of tests."""
         return self._get("total")
 
 
 class SonobuoyReport(Model):
-    """A report on conformance. Mirrors `v1ClusterScanLogSonobuoy`."""
+    """A Sonobuoy report on Kubernetes conformance. Mirrors `v1ClusterScanLogSonobuoy`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The report's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ScanReportSpec:
-        """Which cluster it is about."""
+        """The cluster and scan type of the report."""
         return self._get("spec")
 
     @property
     def status(self) -> SonobuoyStatus:
-        """What was found."""
+        """The state and findings of the scan."""
         return self._get("status")
 
     @other_name
@@ -469,193 +469,193 @@ class SonobuoyReport(Model):
 
 
 class SonobuoyStatus(Model):
-    """What was found on conformance. Mirrors `v1ClusterSonobuoyLogStatus`."""
+    """The state and findings of a Sonobuoy scan. Mirrors `v1ClusterSonobuoyLogStatus`."""
 
     __slots__ = ()
 
     @property
     def actor(self) -> palette.Actor | None:
-        """Who asked for it."""
+        """The user or system component that made the request."""
         return self._get("actor")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def plugins(self) -> dict[str, SonobuoyPlugin]:
-        """What each plugin found."""
+        """The results of each Sonobuoy plugin."""
         return self._get("plugins")
 
     @property
     def request_uid(self) -> str:
-        """The uid of the request."""
+        """The UID of the scan request."""
         return self._get("request_uid")
 
     @property
     def scan_time(self) -> ScanTime | None:
-        """When it ran."""
+        """The start and end time of the scan."""
         return self._get("scan_time")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the scan, as a free-form string from Palette."""
         return self._get("state")
 
 
 class SyftContext(Model):
-    """What a software bill of materials was made of. Mirrors `v1SyftScanContext`."""
+    """The scope and format of an SBOM scan. Mirrors `v1SyftScanContext`."""
 
     __slots__ = ()
 
     @property
     def format(self) -> str:
-        """The format."""
+        """The format of the SBOM."""
         return self._get("format")
 
     @property
     def label_selector(self) -> str:
-        """The label selector."""
+        """The label selector of the scanned pods."""
         return self._get("label_selector")
 
     @property
     def namespace(self) -> str:
-        """The namespace."""
+        """The namespace that was scanned."""
         return self._get("namespace")
 
     @property
     def pod_name(self) -> str:
-        """The pod."""
+        """The name of the pod that was scanned."""
         return self._get("pod_name")
 
     @property
     def scope(self) -> str:
-        """Of what: `cluster`, `namespace`, `label-selector` or `pod`."""
+        """The scope of the scan: `cluster`, `namespace`, `label-selector` or `pod`."""
         return self._get("scope")
 
 
 class SyftCounts(Model):
-    """How many vulnerabilities there are, by how grave they are. Mirrors `v1SyftVulnerabilitySummary`."""
+    """The number of vulnerabilities, by severity. Mirrors `v1SyftVulnerabilitySummary`."""
 
     __slots__ = ()
 
     @property
     def critical(self) -> int:
-        """The gravest."""
+        """The number of critical vulnerabilities."""
         return self._get("critical")
 
     @property
     def high(self) -> int:
-        """Grave ones."""
+        """The number of high-severity vulnerabilities."""
         return self._get("high")
 
     @property
     def low(self) -> int:
-        """Small ones."""
+        """The number of low-severity vulnerabilities."""
         return self._get("low")
 
     @property
     def medium(self) -> int:
-        """Medium ones."""
+        """The number of medium-severity vulnerabilities."""
         return self._get("medium")
 
     @property
     def negligible(self) -> int:
-        """Negligible ones."""
+        """The number of negligible vulnerabilities."""
         return self._get("negligible")
 
     @property
     def unknown(self) -> int:
-        """Those of unknown weight."""
+        """The number of vulnerabilities of unknown severity."""
         return self._get("unknown")
 
 
 class SyftImage(Model):
-    """The software of an image. Mirrors `v1SyftReport`."""
+    """The packages and vulnerabilities in one container image. Mirrors `v1SyftReport`."""
 
     __slots__ = ()
 
     @property
     def packages(self) -> list[SyftPackage]:
-        """The software."""
+        """The software packages in the image."""
         return self._get("packages")
 
     @property
     def image(self) -> str:
-        """The image."""
+        """The name of the container image."""
         return self._get("image")
 
     @property
     def image_contexts(self) -> list[SyftImageContext]:
-        """Where it runs."""
+        """The containers that run the image."""
         return self._get("image_contexts")
 
     @property
     def has_sbom(self) -> bool:
-        """Whether there is a bill of materials to download."""
+        """Whether an SBOM is available for download."""
         return self._get("has_sbom")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the scan, as a free-form string from Palette."""
         return self._get("state")
 
     @property
     def time(self) -> datetime | None:
-        """When."""
+        """When the results were recorded."""
         return self._get("time")
 
     @property
     def vulnerabilities(self) -> list[SyftVulnerability]:
-        """The vulnerabilities."""
+        """The vulnerabilities that were found."""
         return self._get("vulnerabilities")
 
     @property
     def counts(self) -> SyftCounts | None:
-        """How many vulnerabilities there are, by how grave they are."""
+        """The number of vulnerabilities, by severity."""
         return self._get("counts")
 
 
 class SyftImageContext(Model):
-    """Where an image runs. Mirrors `v1SyftImageContext`."""
+    """A container that runs a scanned image. Mirrors `v1SyftImageContext`."""
 
     __slots__ = ()
 
     @property
     def container_name(self) -> str:
-        """The container."""
+        """The name of the container."""
         return self._get("container_name")
 
     @property
     def namespace(self) -> str:
-        """The namespace."""
+        """The namespace of the pod."""
         return self._get("namespace")
 
     @property
     def pod_name(self) -> str:
-        """The pod."""
+        """The name of the pod."""
         return self._get("pod_name")
 
 
 class SyftPackage(Model):
-    """Software in an image. Mirrors `v1SyftDependency`."""
+    """A software package in a container image. Mirrors `v1SyftDependency`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the package."""
         return self._get("name")
 
     @property
     def kind(self) -> str:
-        """The kind."""
+        """The type of the package."""
         return self._get("kind")
 
     @property
     def version(self) -> str:
-        """The version."""
+        """The version of the package."""
         return self._get("version")
 
     @other_name
@@ -665,23 +665,23 @@ class SyftPackage(Model):
 
 
 class SyftReport(Model):
-    """A report on software and its vulnerabilities. Mirrors `v1ClusterScanLogSyft`."""
+    """A Syft report on software packages and their vulnerabilities. Mirrors `v1ClusterScanLogSyft`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The report's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> ScanReportSpec:
-        """Which cluster it is about."""
+        """The cluster and scan type of the report."""
         return self._get("spec")
 
     @property
     def status(self) -> SyftStatus:
-        """What was found."""
+        """The state and findings of the scan."""
         return self._get("status")
 
     @other_name
@@ -696,84 +696,84 @@ class SyftReport(Model):
 
 
 class SyftStatus(Model):
-    """What software was found. Mirrors `v1ClusterSyftLogStatus`."""
+    """The state and findings of a Syft scan. Mirrors `v1ClusterSyftLogStatus`."""
 
     __slots__ = ()
 
     @property
     def actor(self) -> palette.Actor | None:
-        """Who asked for it."""
+        """The user or system component that made the request."""
         return self._get("actor")
 
     @property
     def location(self) -> palette.Reference | None:
-        """The store that keeps the bills."""
+        """The backup location that stores the SBOMs."""
         return self._get("location")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def images(self) -> list[SyftImage]:
-        """What was found in each image."""
+        """The results for each container image."""
         return self._get("images")
 
     @property
     def request_uid(self) -> str:
-        """The uid of the request."""
+        """The UID of the scan request."""
         return self._get("request_uid")
 
     @property
     def scan_context(self) -> SyftContext | None:
-        """What was scanned."""
+        """The scope and format of the scan."""
         return self._get("scan_context")
 
     @property
     def scan_time(self) -> ScanTime | None:
-        """When it ran."""
+        """The start and end time of the scan."""
         return self._get("scan_time")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the scan, as a free-form string from Palette."""
         return self._get("state")
 
 
 class SyftVulnerability(Model):
-    """A vulnerability of software in an image. Mirrors `v1SyftVulnerability`."""
+    """A vulnerability in a package of a container image. Mirrors `v1SyftVulnerability`."""
 
     __slots__ = ()
 
     @property
     def fixed_in(self) -> str:
-        """The version without it."""
+        """The package version that fixes the vulnerability."""
         return self._get("fixed_in")
 
     @property
     def installed(self) -> str:
-        """The version that is installed."""
+        """The installed version of the package."""
         return self._get("installed")
 
     @property
     def name(self) -> str:
-        """The software."""
+        """The name of the affected package."""
         return self._get("name")
 
     @property
     def severity(self) -> str:
-        """How grave it is; a free word."""
+        """The severity, as a free-form string."""
         return self._get("severity")
 
     @property
     def kind(self) -> str:
-        """The kind."""
+        """The type of the affected package."""
         return self._get("kind")
 
     @property
     def vulnerability(self) -> str:
-        """The vulnerability's number, e.g. of CVE."""
+        """The vulnerability ID, such as a CVE ID."""
         return self._get("vulnerability")
 
     @other_name

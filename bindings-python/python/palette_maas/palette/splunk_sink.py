@@ -14,78 +14,78 @@ from .._typing import NotRequired, TypedDict
 
 
 DeliveryStatus = Literal["Success", "Failed"]
-"""Whether a delivery arrived. Mirrors `v1SinkSyncStatus.status`.
+"""The result of an audit log delivery. Mirrors `v1SinkSyncStatus.status`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `Success`: It did.
-* `Failed`: It did not.
+* `Success`: The delivery succeeded.
+* `Failed`: The delivery failed.
 """
 
 
 class SinkDelivery(Model):
-    """Whether the audit log arrives. Mirrors `v1SinkSyncStatus`."""
+    """The status of audit log delivery to a sink. Mirrors `v1SinkSyncStatus`."""
 
     __slots__ = ()
 
     @property
     def last_run_time(self) -> datetime | None:
-        """When something was last sent."""
+        """When delivery was last attempted."""
         return self._get("last_run_time")
 
     @property
     def last_success_time(self) -> datetime | None:
-        """When something last arrived."""
+        """When delivery last succeeded."""
         return self._get("last_success_time")
 
     @property
     def message(self) -> str:
-        """Why nothing arrives."""
+        """The reason why delivery is failing."""
         return self._get("message")
 
     @property
     def status(self) -> DeliveryStatus | None:
-        """Whether the last delivery arrived."""
+        """The result of the most recent delivery."""
         return self._get("status")
 
 
 class SplunkOptions(TypedDict):
-    """An HTTP Event Collector (HEC) of Splunk. Mirrors `v1SplunkSinkSpec`."""
+    """The connection settings for a Splunk HTTP Event Collector (HEC). Mirrors `v1SplunkSinkSpec`."""
 
     hec_url: str
-    """The collector's address, e.g. `https://stack.splunkcloud.com:8088`."""
+    """The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`."""
     token: str | Secret[str]
-    """The collector's token."""
+    """The HTTP Event Collector token."""
     index: NotRequired[str]
-    """The index. By default the token's own."""
+    """The Splunk index. Default: the token's default index."""
     source: NotRequired[str]
-    """The source. By default the token's own."""
+    """The Splunk source. Default: the token's default source."""
     ca: NotRequired[str]
-    """The certificate authority, in base64."""
+    """The base64-encoded CA certificate."""
     insecure_skip_verify: NotRequired[bool]
-    """Whether the certificate is not checked."""
+    """Whether to skip verification of the server's TLS certificate."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class SplunkSink(Model):
-    """An audit log in Splunk. Mirrors `v1SplunkSink`."""
+    """A sink that exports the audit log to Splunk. Mirrors `v1SplunkSink`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The Splunk sink's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> SplunkSinkSpec:
-        """Where it is."""
+        """The Splunk HTTP Event Collector that receives the audit log."""
         return self._get("spec")
 
     @property
     def status(self) -> SplunkSinkStatus:
-        """How it is."""
+        """The current status of the Splunk sink."""
         return self._get("status")
 
     @other_name
@@ -100,70 +100,72 @@ class SplunkSink(Model):
 
 
 class SplunkSinkSpec(Model):
-    """An HTTP Event Collector (HEC) of Splunk. Mirrors `v1SplunkSinkSpec`."""
+    """The connection settings for a Splunk HTTP Event Collector (HEC). Mirrors `v1SplunkSinkSpec`."""
 
     __slots__ = ()
 
     @property
     def hec_url(self) -> str:
-        """The collector's address."""
+        """The URL of the HTTP Event Collector."""
         return self._get("hec_url")
 
     @property
     def index(self) -> str:
-        """The index; the token's own if it is empty."""
+        """The Splunk index. Empty means the token's default index."""
         return self._get("index")
 
     @property
     def source(self) -> str:
-        """The source; the token's own if it is empty."""
+        """The Splunk source. Empty means the token's default source."""
         return self._get("source")
 
     @property
     def tls(self) -> SplunkTls | None:
-        """How the connection is secured."""
+        """The TLS settings for the connection."""
         return self._get("tls")
 
     @property
     def token(self) -> str | None:
-        """The collector's token."""
+        """The HTTP Event Collector token."""
         return self._get("token")
 
 
 class SplunkSinkStatus(Model):
-    """How an audit log in Splunk is. Mirrors `v1SinkStatus`."""
+    """The delivery status of a Splunk sink. Mirrors `v1SinkStatus`."""
 
     __slots__ = ()
 
     @property
     def sync(self) -> SinkDelivery | None:
-        """The last delivery."""
+        """The status of the most recent delivery."""
         return self._get("sync")
 
 
 class SplunkTls(Model):
-    """How the connection to Splunk is secured. Mirrors `v1TlsCA`."""
+    """The TLS settings for connecting to Splunk. Mirrors `v1TlsCA`."""
 
     __slots__ = ()
 
     @property
     def ca(self) -> str:
-        """The certificate authority, in base64."""
+        """The base64-encoded CA certificate."""
         return self._get("ca")
 
     @property
     def is_enabled(self) -> bool:
-        """Whether these settings hold."""
+        """Whether the custom TLS settings are enabled."""
         return self._get("is_enabled")
 
     @property
     def insecure_skip_verify(self) -> bool:
-        """Whether the certificate is not checked."""
+        """Whether to skip verification of the server's TLS certificate."""
         return self._get("insecure_skip_verify")
 
 
 class SplunkSinks(Handle):
-    """The tenant's audit log in Splunk, by the uid that `Client.whoami` tells."""
+    """Manages the export of the tenant's audit log to Splunk. Get the tenant UID from
+    `Client.whoami`.
+    """
 
     __slots__ = ()
 
@@ -171,17 +173,17 @@ class SplunkSinks(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     def get(self, uid: str | SplunkSink, *, timeout: float | timedelta | None = None) -> SplunkSink:
-        """A sink.
+        """Gets a Splunk sink.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+        Calls `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.
@@ -197,18 +199,18 @@ class SplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Sends the audit log to Splunk and returns the sink's uid.
+        """Creates a Splunk sink for the audit log and returns its UID.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
+        Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
 
         Args:
-            name: The name.
-            collector: The collector.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Splunk sink.
+            collector: The Splunk HTTP Event Collector that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the tenant has one.
+            `AlreadyExistsError` if the tenant already has a Splunk sink.
         """
         return self._client.invoke("SplunkSinks.create", {
             "tenant_uid": self.tenant_uid,
@@ -227,15 +229,15 @@ class SplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a sink.
+        """Replaces a Splunk sink.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+        Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
         Args:
-            name: The name.
-            collector: The collector.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Splunk sink.
+            collector: The Splunk HTTP Event Collector that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.
@@ -250,12 +252,12 @@ class SplunkSinks(Handle):
 
     @checked
     def delete(self, uid: str | SplunkSink, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a sink: the audit log goes to Splunk no more.
+        """Deletes a Splunk sink, which stops the export of the audit log.
 
-        Mirrors `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+        Calls `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.
@@ -275,19 +277,19 @@ class SplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Checks whether Palette reaches a collector of Splunk.
+        """Checks whether Palette can reach a Splunk HTTP Event Collector.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
+        Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
 
         Args:
-            hec_url: The collector's address, e.g. `https://stack.splunkcloud.com:8088`.
-            token: The collector's token.
-            index: The index. By default the token's own.
-            source: The source. By default the token's own.
-            ca: The certificate authority, in base64.
-            insecure_skip_verify: Whether the certificate is not checked.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hec_url: The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`.
+            token: The HTTP Event Collector token.
+            index: The Splunk index. Default: the token's default index.
+            source: The Splunk source. Default: the token's default source.
+            ca: The base64-encoded CA certificate.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.
@@ -305,7 +307,9 @@ class SplunkSinks(Handle):
 
 
 class AsyncSplunkSinks(Handle):
-    """The tenant's audit log in Splunk, by the uid that `Client.whoami` tells."""
+    """Manages the export of the tenant's audit log to Splunk. Get the tenant UID from
+    `Client.whoami`.
+    """
 
     __slots__ = ()
 
@@ -313,17 +317,17 @@ class AsyncSplunkSinks(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     async def get(self, uid: str | SplunkSink, *, timeout: float | timedelta | None = None) -> SplunkSink:
-        """A sink.
+        """Gets a Splunk sink.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+        Calls `GET /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.
@@ -339,18 +343,18 @@ class AsyncSplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Sends the audit log to Splunk and returns the sink's uid.
+        """Creates a Splunk sink for the audit log and returns its UID.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
+        Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk`.
 
         Args:
-            name: The name.
-            collector: The collector.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Splunk sink.
+            collector: The Splunk HTTP Event Collector that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `AlreadyExistsError` if the tenant has one.
+            `AlreadyExistsError` if the tenant already has a Splunk sink.
         """
         return await self._client.invoke("SplunkSinks.create", {
             "tenant_uid": self.tenant_uid,
@@ -369,15 +373,15 @@ class AsyncSplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a sink.
+        """Replaces a Splunk sink.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+        Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
         Args:
-            name: The name.
-            collector: The collector.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the Splunk sink.
+            collector: The Splunk HTTP Event Collector that receives the audit log.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.
@@ -392,12 +396,12 @@ class AsyncSplunkSinks(Handle):
 
     @checked
     async def delete(self, uid: str | SplunkSink, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a sink: the audit log goes to Splunk no more.
+        """Deletes a Splunk sink, which stops the export of the audit log.
 
-        Mirrors `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+        Calls `DELETE /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.
@@ -417,19 +421,19 @@ class AsyncSplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Checks whether Palette reaches a collector of Splunk.
+        """Checks whether Palette can reach a Splunk HTTP Event Collector.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
+        Calls `POST /v1/tenants/{tenantUid}/datasinks/splunk/validate`.
 
         Args:
-            hec_url: The collector's address, e.g. `https://stack.splunkcloud.com:8088`.
-            token: The collector's token.
-            index: The index. By default the token's own.
-            source: The source. By default the token's own.
-            ca: The certificate authority, in base64.
-            insecure_skip_verify: Whether the certificate is not checked.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            hec_url: The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`.
+            token: The HTTP Event Collector token.
+            index: The Splunk index. Default: the token's default index.
+            source: The Splunk source. Default: the token's default source.
+            ca: The base64-encoded CA certificate.
+            insecure_skip_verify: Whether to skip verification of the server's TLS certificate.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such splunk sink.

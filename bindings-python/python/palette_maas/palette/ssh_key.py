@@ -19,12 +19,12 @@ class SshKey(Model):
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The SSH key's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> SshKeySpec:
-        """What it consists of."""
+        """The specification of the SSH key."""
         return self._get("spec")
 
     @other_name
@@ -50,7 +50,7 @@ class SshKeySpec(Model):
 
 
 class SshKeys(Calls):
-    """SSH keys."""
+    """Manages SSH keys."""
 
     __slots__ = ()
 
@@ -63,26 +63,27 @@ class SshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[SshKey]:
-        """All of them.
+        """Lists all SSH keys.
 
-        Mirrors `GET /v1/users/assets/sshkeys`.
+        Calls `GET /v1/users/assets/sshkeys`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("SshKeys.list", {"filters": filters, "order_by": order_by, "extra": extra}, timeout)
 
     @checked
     def get(self, uid: str | SshKey, *, timeout: float | timedelta | None = None) -> SshKey:
-        """One key.
+        """Gets an SSH key.
 
-        Mirrors `GET /v1/users/assets/sshkeys/{uid}`.
+        Calls `GET /v1/users/assets/sshkeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.
@@ -98,15 +99,15 @@ class SshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Stores a key and returns its uid.
+        """Stores an SSH public key and returns its UID.
 
-        Mirrors `POST /v1/users/assets/sshkeys`.
+        Calls `POST /v1/users/assets/sshkeys`.
 
         Args:
-            name: The name.
-            public_key: The key, like a line of `authorized_keys`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the SSH key.
+            public_key: The public key, in `authorized_keys` format.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("SshKeys.create", {"name": name, "public_key": public_key, "extra": extra}, timeout)
 
@@ -120,15 +121,15 @@ class SshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a key. Clusters keep what they have.
+        """Replaces an SSH key. Existing clusters keep the old key.
 
-        Mirrors `PUT /v1/users/assets/sshkeys/{uid}`.
+        Calls `PUT /v1/users/assets/sshkeys/{uid}`.
 
         Args:
-            name: The name.
-            public_key: The key, like a line of `authorized_keys`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the SSH key.
+            public_key: The public key, in `authorized_keys` format.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.
@@ -142,12 +143,12 @@ class SshKeys(Calls):
 
     @checked
     def delete(self, uid: str | SshKey, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a key. Clusters keep what they have.
+        """Deletes an SSH key. Existing clusters keep the key.
 
-        Mirrors `DELETE /v1/users/assets/sshkeys/{uid}`.
+        Calls `DELETE /v1/users/assets/sshkeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.
@@ -156,7 +157,7 @@ class SshKeys(Calls):
 
 
 class AsyncSshKeys(Calls):
-    """SSH keys."""
+    """Manages SSH keys."""
 
     __slots__ = ()
 
@@ -169,15 +170,16 @@ class AsyncSshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[SshKey]:
-        """All of them.
+        """Lists all SSH keys.
 
-        Mirrors `GET /v1/users/assets/sshkeys`.
+        Calls `GET /v1/users/assets/sshkeys`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("SshKeys.list", {
             "filters": filters,
@@ -187,12 +189,12 @@ class AsyncSshKeys(Calls):
 
     @checked
     async def get(self, uid: str | SshKey, *, timeout: float | timedelta | None = None) -> SshKey:
-        """One key.
+        """Gets an SSH key.
 
-        Mirrors `GET /v1/users/assets/sshkeys/{uid}`.
+        Calls `GET /v1/users/assets/sshkeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.
@@ -208,15 +210,15 @@ class AsyncSshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Stores a key and returns its uid.
+        """Stores an SSH public key and returns its UID.
 
-        Mirrors `POST /v1/users/assets/sshkeys`.
+        Calls `POST /v1/users/assets/sshkeys`.
 
         Args:
-            name: The name.
-            public_key: The key, like a line of `authorized_keys`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the SSH key.
+            public_key: The public key, in `authorized_keys` format.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("SshKeys.create", {
             "name": name,
@@ -234,15 +236,15 @@ class AsyncSshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a key. Clusters keep what they have.
+        """Replaces an SSH key. Existing clusters keep the old key.
 
-        Mirrors `PUT /v1/users/assets/sshkeys/{uid}`.
+        Calls `PUT /v1/users/assets/sshkeys/{uid}`.
 
         Args:
-            name: The name.
-            public_key: The key, like a line of `authorized_keys`.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the SSH key.
+            public_key: The public key, in `authorized_keys` format.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.
@@ -256,12 +258,12 @@ class AsyncSshKeys(Calls):
 
     @checked
     async def delete(self, uid: str | SshKey, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a key. Clusters keep what they have.
+        """Deletes an SSH key. Existing clusters keep the key.
 
-        Mirrors `DELETE /v1/users/assets/sshkeys/{uid}`.
+        Calls `DELETE /v1/users/assets/sshkeys/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such ssh key.

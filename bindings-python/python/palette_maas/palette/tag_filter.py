@@ -14,21 +14,21 @@ from .._typing import NotRequired, TypedDict
 
 
 Conjunction = Literal["and", "or"]
-"""How conditions belong together. Mirrors `v1SearchFilterConjunctionOperator`.
+"""The logical operator that combines conditions. Mirrors `v1SearchFilterConjunctionOperator`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `and`: All must hold.
-* `or`: One must hold.
+* `and`: All conditions must match.
+* `or`: At least one condition must match.
 """
 
 
 TagOperator = Literal["eq"]
-"""How a tag is compared. Mirrors `v1SearchFilterKeyValueOperator`.
+"""The operator that compares a tag with a list of values. Mirrors `v1SearchFilterKeyValueOperator`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `eq`: It is one of the values.
+* `eq`: The tag's value equals one of the listed values.
 """
 
 
@@ -39,22 +39,22 @@ class TagCondition(Model):
 
     @property
     def key(self) -> str:
-        """The key."""
+        """The tag key to test."""
         return self._get("key")
 
     @property
     def negation(self) -> bool:
-        """Whether it must not hold."""
+        """Whether to negate the condition."""
         return self._get("negation")
 
     @property
     def operator(self) -> TagOperator | None:
-        """How it is compared."""
+        """The comparison operator."""
         return self._get("operator")
 
     @property
     def values(self) -> list[str]:
-        """The values, in YAML."""
+        """The tag values to compare against."""
         return self._get("values")
 
 
@@ -64,44 +64,44 @@ class TagConditionOptions(TypedDict):
     key: str
     """The tag's key."""
     negation: NotRequired[bool]
-    """Whether it must not hold."""
+    """Whether to negate the condition."""
     operator: NotRequired[TagOperator]
-    """How they are compared."""
+    """The comparison operator."""
     values: NotRequired[str | Sequence[str]]
-    """The values, of which the tag must have one."""
+    """The tag values to compare against. The tag must have one of them."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class TagConditions(Model):
-    """Conditions on tags. Mirrors `v1TagFilterGroup`."""
+    """A group of tag conditions, combined with AND or OR. Mirrors `v1TagFilterGroup`."""
 
     __slots__ = ()
 
     @property
     def conjunction(self) -> Conjunction | None:
-        """Whether all must hold or one."""
+        """Whether all conditions must match (AND) or at least one (OR)."""
         return self._get("conjunction")
 
     @property
     def filters(self) -> list[TagCondition]:
-        """The conditions."""
+        """The tag conditions."""
         return self._get("filters")
 
 
 class TagFilter(Model):
-    """A tag filter. Mirrors `v1TagFilterSummary`."""
+    """A tag filter, which selects the resources that resource roles apply to. Mirrors `v1TagFilterSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The tag filter's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> TagFilterSpec:
-        """What it consists of."""
+        """The specification of the tag filter."""
         return self._get("spec")
 
     @other_name
@@ -116,29 +116,29 @@ class TagFilter(Model):
 
 
 class TagFilterSpec(Model):
-    """Which tags a filter lets through. Mirrors `v1TagFilterSpec`."""
+    """The conditions of a tag filter. Mirrors `v1TagFilterSpec`."""
 
     __slots__ = ()
 
     @property
     def group(self) -> TagConditions | None:
-        """The conditions."""
+        """The conditions that a resource's tags must satisfy."""
         return self._get("group")
 
 
 class TagFilterSummary(Model):
-    """A tag filter in a list. Mirrors `v1FilterSummary`."""
+    """A summary of a tag filter, as returned by list calls. Mirrors `v1FilterSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The tag filter's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> TagFilterSummarySpec:
-        """What it consists of."""
+        """The specification of the tag filter."""
         return self._get("spec")
 
     @other_name
@@ -153,40 +153,40 @@ class TagFilterSummary(Model):
 
 
 class TagFilterSummarySpec(Model):
-    """What a listed filter is. Mirrors `v1FilterSummarySpec`."""
+    """The filter type in a tag filter summary. Mirrors `v1FilterSummarySpec`."""
 
     __slots__ = ()
 
     @property
     def filter_type(self) -> str:
-        """The kind."""
+        """The type of the filter."""
         return self._get("filter_type")
 
 
 class TagFilters(Calls):
-    """Tag filters of the tenant."""
+    """Manages the tenant's tag filters, which select resources for resource roles."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> Pages[TagFilterSummary]:
-        """All of them, page by page.
+        """Lists the tag filters, one page at a time.
 
-        Mirrors `GET /v1/filters`.
+        Calls `GET /v1/filters`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "TagFilters.list", {}, timeout)
 
     @checked
     def get(self, uid: str | TagFilter | TagFilterSummary, *, timeout: float | timedelta | None = None) -> TagFilter:
-        """One filter.
+        """Gets a tag filter.
 
-        Mirrors `GET /v1/filters/tag/{uid}`.
+        Calls `GET /v1/filters/tag/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag filter.
@@ -203,16 +203,16 @@ class TagFilters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a filter and returns its uid.
+        """Creates a tag filter and returns its UID.
 
-        Mirrors `POST /v1/filters/tag`.
+        Calls `POST /v1/filters/tag`.
 
         Args:
-            name: The name.
-            conjunction: Whether all conditions must hold, or one.
-            conditions: The conditions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the tag filter.
+            conjunction: Whether all conditions must match (AND) or at least one (OR).
+            conditions: The tag conditions.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("TagFilters.create", {
             "name": name,
@@ -232,16 +232,16 @@ class TagFilters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a filter.
+        """Replaces a tag filter.
 
-        Mirrors `PUT /v1/filters/tag/{uid}`.
+        Calls `PUT /v1/filters/tag/{uid}`.
 
         Args:
-            name: The name.
-            conjunction: Whether all conditions must hold, or one.
-            conditions: The conditions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the tag filter.
+            conjunction: Whether all conditions must match (AND) or at least one (OR).
+            conditions: The tag conditions.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag filter.
@@ -256,12 +256,12 @@ class TagFilters(Calls):
 
     @checked
     def delete(self, uid: str | TagFilter | TagFilterSummary, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a filter.
+        """Deletes a tag filter.
 
-        Mirrors `DELETE /v1/filters/tag/{uid}`.
+        Calls `DELETE /v1/filters/tag/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag filter.
@@ -270,18 +270,18 @@ class TagFilters(Calls):
 
 
 class AsyncTagFilters(Calls):
-    """Tag filters of the tenant."""
+    """Manages the tenant's tag filters, which select resources for resource roles."""
 
     __slots__ = ()
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> AsyncPages[TagFilterSummary]:
-        """All of them, page by page.
+        """Lists the tag filters, one page at a time.
 
-        Mirrors `GET /v1/filters`.
+        Calls `GET /v1/filters`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "TagFilters.list", {}, timeout)
 
@@ -292,12 +292,12 @@ class AsyncTagFilters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> TagFilter:
-        """One filter.
+        """Gets a tag filter.
 
-        Mirrors `GET /v1/filters/tag/{uid}`.
+        Calls `GET /v1/filters/tag/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag filter.
@@ -314,16 +314,16 @@ class AsyncTagFilters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a filter and returns its uid.
+        """Creates a tag filter and returns its UID.
 
-        Mirrors `POST /v1/filters/tag`.
+        Calls `POST /v1/filters/tag`.
 
         Args:
-            name: The name.
-            conjunction: Whether all conditions must hold, or one.
-            conditions: The conditions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the tag filter.
+            conjunction: Whether all conditions must match (AND) or at least one (OR).
+            conditions: The tag conditions.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("TagFilters.create", {
             "name": name,
@@ -343,16 +343,16 @@ class AsyncTagFilters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a filter.
+        """Replaces a tag filter.
 
-        Mirrors `PUT /v1/filters/tag/{uid}`.
+        Calls `PUT /v1/filters/tag/{uid}`.
 
         Args:
-            name: The name.
-            conjunction: Whether all conditions must hold, or one.
-            conditions: The conditions.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the tag filter.
+            conjunction: Whether all conditions must match (AND) or at least one (OR).
+            conditions: The tag conditions.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag filter.
@@ -372,12 +372,12 @@ class AsyncTagFilters(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a filter.
+        """Deletes a tag filter.
 
-        Mirrors `DELETE /v1/filters/tag/{uid}`.
+        Calls `DELETE /v1/filters/tag/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tag filter.

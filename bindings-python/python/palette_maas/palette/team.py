@@ -15,18 +15,18 @@ from .._pages import AsyncPages, Pages
 
 
 class Team(Model):
-    """A team. Mirrors `v1Team`."""
+    """A team: a group of users who share roles. Mirrors `v1Team`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The team's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> TeamSpec:
-        """What it consists of."""
+        """The specification of the team."""
         return self._get("spec")
 
     @other_name
@@ -41,28 +41,28 @@ class Team(Model):
 
 
 class TeamSpec(Model):
-    """Who is in a team, and what it may do. Mirrors `v1TeamSpec`."""
+    """The members and roles of a team. Mirrors `v1TeamSpec`."""
 
     __slots__ = ()
 
     @property
     def roles(self) -> list[str]:
-        """The roles' uids."""
+        """The UIDs of the roles."""
         return self._get("roles")
 
     @property
     def sources(self) -> list[str]:
-        """Where it comes from."""
+        """The sources that the team originates from."""
         return self._get("sources")
 
     @property
     def users(self) -> list[str]:
-        """The users' uids."""
+        """The UIDs of the team's members."""
         return self._get("users")
 
 
 class Teams(Calls):
-    """Teams."""
+    """Manages teams."""
 
     __slots__ = ()
 
@@ -76,16 +76,17 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[Team]:
-        """All of them, page by page.
+        """Lists the teams, one page at a time.
 
-        Mirrors `GET /v1/teams`.
+        Calls `GET /v1/teams`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "Teams.list", {
             "filters": filters,
@@ -96,12 +97,12 @@ class Teams(Calls):
 
     @checked
     def get(self, uid: str | Team, *, timeout: float | timedelta | None = None) -> Team:
-        """One team.
+        """Gets a team.
 
-        Mirrors `GET /v1/teams/{uid}`.
+        Calls `GET /v1/teams/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -121,19 +122,19 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a team and returns its uid.
+        """Creates a team and returns its UID.
 
-        Mirrors `POST /v1/teams`.
+        Calls `POST /v1/teams`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            roles: The roles' uids.
-            sources: Where it comes from.
-            users: The users' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the team.
+            annotations: The annotations of the team.
+            labels: The labels of the team. The Palette console shows them as tags.
+            roles: The UIDs of the roles.
+            sources: The sources that the team originates from.
+            users: The UIDs of the team's members.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Teams.create", {
             "annotations": annotations,
@@ -161,17 +162,17 @@ class Teams(Calls):
     ) -> None:
         """Replaces a team.
 
-        Mirrors `PUT /v1/teams/{uid}`.
+        Calls `PUT /v1/teams/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            roles: The roles' uids.
-            sources: Where it comes from.
-            users: The users' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the team.
+            annotations: The annotations of the team.
+            labels: The labels of the team. The Palette console shows them as tags.
+            roles: The UIDs of the roles.
+            sources: The sources that the team originates from.
+            users: The UIDs of the team's members.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -189,12 +190,12 @@ class Teams(Calls):
 
     @checked
     def delete(self, uid: str | Team, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a team. Its users stay.
+        """Deletes a team. Its users are not deleted.
 
-        Mirrors `DELETE /v1/teams/{uid}`.
+        Calls `DELETE /v1/teams/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -208,12 +209,12 @@ class Teams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.Reference]:
-        """The roles in the tenant.
+        """Lists the team's tenant roles.
 
-        Mirrors `GET /v1/teams/{uid}/roles`.
+        Calls `GET /v1/teams/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -228,12 +229,12 @@ class Teams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in the tenant.
+        """Replaces all of the team's tenant roles.
 
-        Mirrors `PUT /v1/teams/{uid}/roles`.
+        Calls `PUT /v1/teams/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -247,12 +248,12 @@ class Teams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectRoles]:
-        """The roles in each project.
+        """Lists the team's roles in each project.
 
-        Mirrors `GET /v1/teams/{uid}/projects`.
+        Calls `GET /v1/teams/{uid}/projects`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -268,14 +269,14 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in projects.
+        """Replaces all of the team's project roles.
 
-        Mirrors `PUT /v1/teams/{uid}/projects`.
+        Calls `PUT /v1/teams/{uid}/projects`.
 
         Args:
-            projects: The projects with the roles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            projects: The complete list of projects and roles. An empty list removes all project roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -289,12 +290,12 @@ class Teams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ResourceRoles]:
-        """The roles that hold for resources with certain tags.
+        """Lists the team's resource roles, which apply to resources that match tag filters.
 
-        Mirrors `GET /v1/teams/{uid}/resourceRoles`.
+        Calls `GET /v1/teams/{uid}/resourceRoles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -312,16 +313,16 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds roles that hold for resources with certain tags.
+        """Assigns resource roles to the team. They apply to resources that match tag filters.
 
-        Mirrors `POST /v1/teams/{uid}/resourceRoles`.
+        Calls `POST /v1/teams/{uid}/resourceRoles`.
 
         Args:
-            filter_uids: The tag filters' uids.
-            project_uids: The projects' uids.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filter_uids: The UIDs of the tag filters that select the resources.
+            project_uids: The UIDs of the projects that the roles apply to.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -346,16 +347,16 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes roles that hold for resources with certain tags.
+        """Updates one of the team's resource role assignments.
 
-        Mirrors `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
+        Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
 
         Args:
-            filter_uids: The tag filters' uids.
-            project_uids: The projects' uids.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filter_uids: The UIDs of the tag filters that select the resources.
+            project_uids: The UIDs of the projects that the roles apply to.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -376,12 +377,12 @@ class Teams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectWorkspaceRoles]:
-        """The roles in each workspace, by project.
+        """Lists the team's roles in each workspace, grouped by project.
 
-        Mirrors `GET /v1/workspaces/teams/{teamUid}/roles`.
+        Calls `GET /v1/workspaces/teams/{teamUid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -397,14 +398,14 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in workspaces.
+        """Replaces all of the team's workspace roles.
 
-        Mirrors `PUT /v1/workspaces/teams/{teamUid}/roles`.
+        Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
 
         Args:
-            workspaces: The workspaces; none takes all roles away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            workspaces: The complete list of workspaces and roles. An empty list removes all workspace roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -417,7 +418,7 @@ class Teams(Calls):
 
 
 class AsyncTeams(Calls):
-    """Teams."""
+    """Manages teams."""
 
     __slots__ = ()
 
@@ -431,16 +432,17 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[Team]:
-        """All of them, page by page.
+        """Lists the teams, one page at a time.
 
-        Mirrors `GET /v1/teams`.
+        Calls `GET /v1/teams`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "Teams.list", {
             "filters": filters,
@@ -451,12 +453,12 @@ class AsyncTeams(Calls):
 
     @checked
     async def get(self, uid: str | Team, *, timeout: float | timedelta | None = None) -> Team:
-        """One team.
+        """Gets a team.
 
-        Mirrors `GET /v1/teams/{uid}`.
+        Calls `GET /v1/teams/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -476,19 +478,19 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a team and returns its uid.
+        """Creates a team and returns its UID.
 
-        Mirrors `POST /v1/teams`.
+        Calls `POST /v1/teams`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            roles: The roles' uids.
-            sources: Where it comes from.
-            users: The users' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the team.
+            annotations: The annotations of the team.
+            labels: The labels of the team. The Palette console shows them as tags.
+            roles: The UIDs of the roles.
+            sources: The sources that the team originates from.
+            users: The UIDs of the team's members.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Teams.create", {
             "annotations": annotations,
@@ -516,17 +518,17 @@ class AsyncTeams(Calls):
     ) -> None:
         """Replaces a team.
 
-        Mirrors `PUT /v1/teams/{uid}`.
+        Calls `PUT /v1/teams/{uid}`.
 
         Args:
-            name: The name.
-            annotations: Annotations.
-            labels: Labels; the console shows them as tags.
-            roles: The roles' uids.
-            sources: Where it comes from.
-            users: The users' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the team.
+            annotations: The annotations of the team.
+            labels: The labels of the team. The Palette console shows them as tags.
+            roles: The UIDs of the roles.
+            sources: The sources that the team originates from.
+            users: The UIDs of the team's members.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -544,12 +546,12 @@ class AsyncTeams(Calls):
 
     @checked
     async def delete(self, uid: str | Team, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes a team. Its users stay.
+        """Deletes a team. Its users are not deleted.
 
-        Mirrors `DELETE /v1/teams/{uid}`.
+        Calls `DELETE /v1/teams/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -563,12 +565,12 @@ class AsyncTeams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.Reference]:
-        """The roles in the tenant.
+        """Lists the team's tenant roles.
 
-        Mirrors `GET /v1/teams/{uid}/roles`.
+        Calls `GET /v1/teams/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -583,12 +585,12 @@ class AsyncTeams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in the tenant.
+        """Replaces all of the team's tenant roles.
 
-        Mirrors `PUT /v1/teams/{uid}/roles`.
+        Calls `PUT /v1/teams/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -602,12 +604,12 @@ class AsyncTeams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectRoles]:
-        """The roles in each project.
+        """Lists the team's roles in each project.
 
-        Mirrors `GET /v1/teams/{uid}/projects`.
+        Calls `GET /v1/teams/{uid}/projects`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -623,14 +625,14 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in projects.
+        """Replaces all of the team's project roles.
 
-        Mirrors `PUT /v1/teams/{uid}/projects`.
+        Calls `PUT /v1/teams/{uid}/projects`.
 
         Args:
-            projects: The projects with the roles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            projects: The complete list of projects and roles. An empty list removes all project roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -648,12 +650,12 @@ class AsyncTeams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ResourceRoles]:
-        """The roles that hold for resources with certain tags.
+        """Lists the team's resource roles, which apply to resources that match tag filters.
 
-        Mirrors `GET /v1/teams/{uid}/resourceRoles`.
+        Calls `GET /v1/teams/{uid}/resourceRoles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -671,16 +673,16 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds roles that hold for resources with certain tags.
+        """Assigns resource roles to the team. They apply to resources that match tag filters.
 
-        Mirrors `POST /v1/teams/{uid}/resourceRoles`.
+        Calls `POST /v1/teams/{uid}/resourceRoles`.
 
         Args:
-            filter_uids: The tag filters' uids.
-            project_uids: The projects' uids.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filter_uids: The UIDs of the tag filters that select the resources.
+            project_uids: The UIDs of the projects that the roles apply to.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -705,16 +707,16 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes roles that hold for resources with certain tags.
+        """Updates one of the team's resource role assignments.
 
-        Mirrors `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
+        Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
 
         Args:
-            filter_uids: The tag filters' uids.
-            project_uids: The projects' uids.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filter_uids: The UIDs of the tag filters that select the resources.
+            project_uids: The UIDs of the projects that the roles apply to.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -735,12 +737,12 @@ class AsyncTeams(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectWorkspaceRoles]:
-        """The roles in each workspace, by project.
+        """Lists the team's roles in each workspace, grouped by project.
 
-        Mirrors `GET /v1/workspaces/teams/{teamUid}/roles`.
+        Calls `GET /v1/workspaces/teams/{teamUid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.
@@ -756,14 +758,14 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in workspaces.
+        """Replaces all of the team's workspace roles.
 
-        Mirrors `PUT /v1/workspaces/teams/{teamUid}/roles`.
+        Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
 
         Args:
-            workspaces: The workspaces; none takes all roles away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            workspaces: The complete list of workspaces and roles. An empty list removes all workspace roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such team.

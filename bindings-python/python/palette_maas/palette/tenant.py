@@ -12,62 +12,64 @@ from .._model import Model
 
 
 AutomaticRoleBinding = Literal["none", "enabled", "disabled"]
-"""Whether users get their roles as role bindings in clusters by themselves. Mirrors
+"""Whether Palette automatically creates Kubernetes role bindings from users' Palette roles. Mirrors
 `v1TenantClusterRbacSettings.automaticClusterRoleBinding`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `none`: Nothing is said.
-* `enabled`: They do.
-* `disabled`: They do not.
+* `none`: The setting has not been configured.
+* `enabled`: Role bindings are created automatically.
+* `disabled`: Role bindings are not created automatically.
 """
 
 
 class ProjectClusterSettings(Model):
-    """What holds for all clusters of a project. Mirrors `v1ProjectClusterSettings`."""
+    """The settings that apply to all clusters in a project. Mirrors `v1ProjectClusterSettings`."""
 
     __slots__ = ()
 
     @property
     def remediation(self) -> RemediationSettings | None:
-        """Whether nodes that fail are replaced by themselves."""
+        """The settings for automatic replacement of unhealthy nodes."""
         return self._get("remediation")
 
     @property
     def tenant_cluster_settings(self) -> TenantClusterSettings | None:
-        """What holds for the tenant."""
+        """The tenant-wide cluster settings."""
         return self._get("tenant_cluster_settings")
 
 
 class RemediationSettings(Model):
-    """Whether nodes that fail are replaced by themselves. Mirrors `v1NodesAutoRemediationSettings`."""
+    """The settings for node auto-remediation, which replaces unhealthy nodes automatically. Mirrors
+    `v1NodesAutoRemediationSettings`.
+    """
 
     __slots__ = ()
 
     @property
     def is_disabled(self) -> bool:
-        """Whether they are left as they are."""
+        """Whether auto-remediation is turned off, so that unhealthy nodes are not replaced."""
         return self._get("is_disabled")
 
     @property
     def is_enabled(self) -> bool:
-        """Whether the setting holds."""
+        """Whether this setting is in effect."""
         return self._get("is_enabled")
 
 
 class TenantClusterSettings(Model):
-    """What holds for all clusters of the tenant. Mirrors `v1TenantClusterSettings`."""
+    """The settings that apply to all clusters in the tenant. Mirrors `v1TenantClusterSettings`."""
 
     __slots__ = ()
 
     @property
     def remediation(self) -> RemediationSettings | None:
-        """Whether nodes that fail are replaced by themselves."""
+        """The settings for automatic replacement of unhealthy nodes."""
         return self._get("remediation")
 
 
 class TenantSettings(Handle):
-    """Settings of the tenant, by the uid that `Client.whoami` tells."""
+    """Manages the tenant's settings. Get the tenant UID from `Client.whoami`."""
 
     __slots__ = ()
 
@@ -75,17 +77,17 @@ class TenantSettings(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     def session_minutes(self, *, timeout: float | timedelta | None = None) -> int:
-        """How long a session lasts, in minutes.
+        """Gets the session timeout, in minutes.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/authTokenSettings`.
+        Calls `GET /v1/tenants/{tenantUid}/authTokenSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -94,12 +96,12 @@ class TenantSettings(Handle):
 
     @checked
     def set_session_minutes(self, minutes: int, *, timeout: float | timedelta | None = None) -> None:
-        """Sets how long a session lasts, in minutes.
+        """Sets the session timeout, in minutes.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
+        Calls `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -111,12 +113,12 @@ class TenantSettings(Handle):
 
     @checked
     def clusters(self, *, timeout: float | timedelta | None = None) -> TenantClusterSettings:
-        """What holds for all clusters.
+        """Gets the settings that apply to all clusters in the tenant.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -132,15 +134,15 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether nodes that fail are replaced by themselves.
+        """Sets whether unhealthy nodes are replaced automatically across the tenant.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
         Args:
-            is_disabled: Whether they are left as they are.
-            is_enabled: Whether the setting holds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_disabled: Whether auto-remediation is turned off, so that unhealthy nodes are not replaced.
+            is_enabled: Whether this setting is in effect.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -154,12 +156,12 @@ class TenantSettings(Handle):
 
     @checked
     def automatic_role_binding(self, *, timeout: float | timedelta | None = None) -> AutomaticRoleBinding | None:
-        """Whether users get their roles as role bindings in clusters by themselves.
+        """Checks whether Palette automatically creates cluster role bindings from users' roles.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -173,12 +175,12 @@ class TenantSettings(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether users get their roles as role bindings in clusters by themselves.
+        """Sets whether Palette automatically creates cluster role bindings from users' roles.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -190,12 +192,12 @@ class TenantSettings(Handle):
 
     @checked
     def developer_credit(self, *, timeout: float | timedelta | None = None) -> palette.DeveloperCredit:
-        """What the virtual clusters of each user may use.
+        """Gets the resource quota for each user's virtual clusters.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -213,17 +215,17 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says what the virtual clusters of each user may use.
+        """Sets the resource quota for each user's virtual clusters.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
         Args:
-            cpu: CPU cores.
-            memory_gib: Memory, in GiB.
-            storage_gib: Storage, in GiB.
-            virtual_clusters_limit: How many virtual clusters there may be.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cpu: Maximum number of CPU cores.
+            memory_gib: Maximum memory, in GiB.
+            storage_gib: Maximum storage, in GiB.
+            virtual_clusters_limit: Maximum number of virtual clusters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -239,12 +241,12 @@ class TenantSettings(Handle):
 
     @checked
     def hides_system_cluster_groups(self, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether users do not see the cluster groups of the installation.
+        """Checks whether system-scoped cluster groups are hidden from users.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -255,12 +257,12 @@ class TenantSettings(Handle):
 
     @checked
     def hide_system_cluster_groups(self, hide: bool, *, timeout: float | timedelta | None = None) -> None:
-        """Hides the cluster groups of the installation from users, or shows them.
+        """Sets whether system-scoped cluster groups are hidden from the tenant's users.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -272,12 +274,12 @@ class TenantSettings(Handle):
 
     @checked
     def fips(self, *, timeout: float | timedelta | None = None) -> palette.FipsSettings:
-        """What may be used although it does not comply with FIPS.
+        """Gets the tenant's settings for non-FIPS features.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/fips`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/fips`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -294,16 +296,16 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says what may be used although it does not comply with FIPS.
+        """Sets which non-FIPS features the tenant allows.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/fips`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
 
         Args:
-            cluster_features: Features of clusters, such as backups and scans.
-            cluster_imports: The import of clusters.
-            packs: Packs.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cluster_features: Whether non-FIPS cluster features, such as backups and scans, are allowed.
+            cluster_imports: Whether importing non-FIPS clusters is allowed.
+            packs: Whether non-FIPS packs are allowed.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -318,12 +320,12 @@ class TenantSettings(Handle):
 
     @checked
     def login_banner(self, *, timeout: float | timedelta | None = None) -> palette.LoginBanner:
-        """The login banner.
+        """Gets the tenant's login banner.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/loginBanner`.
+        Calls `GET /v1/tenants/{tenantUid}/loginBanner`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -342,14 +344,14 @@ class TenantSettings(Handle):
     ) -> None:
         """Replaces the login banner.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/loginBanner`.
+        Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
 
         Args:
-            is_enabled: Whether it is shown. By default it is if there is a text.
-            title: The title.
-            message: The text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_enabled: Whether the login banner is shown. Default: true if `message` is set.
+            title: The title of the login banner.
+            message: The text of the login banner.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -364,12 +366,12 @@ class TenantSettings(Handle):
 
     @checked
     def password_policy(self, *, timeout: float | timedelta | None = None) -> palette.PasswordPolicy:
-        """The password policy.
+        """Gets the tenant's password policy.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/password/policy`.
+        Calls `GET /v1/tenants/{tenantUid}/password/policy`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -394,20 +396,20 @@ class TenantSettings(Handle):
     ) -> None:
         """Replaces the password policy.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/password/policy`.
+        Calls `POST /v1/tenants/{tenantUid}/password/policy`.
 
         Args:
-            expiry_days: After how many days a password expires.
-            reminder_days: How many days before that the user is reminded for the first time.
-            regex: The regular expression that passwords must match. The numbers of characters do not hold then.
-            min_length: The fewest characters.
-            max_length: The most characters.
-            min_uppercase: The fewest upper-case letters.
-            min_lowercase: The fewest lower-case letters.
-            min_digits: The fewest digits.
-            min_special: The fewest special characters.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            expiry_days: The number of days after which a password expires.
+            reminder_days: The number of days before expiry at which the user gets the first reminder.
+            regex: A regular expression that passwords must match. If set, the length and character rules do not apply.
+            min_length: Minimum password length.
+            max_length: Maximum password length.
+            min_uppercase: Minimum number of uppercase letters.
+            min_lowercase: Minimum number of lowercase letters.
+            min_digits: Minimum number of digits.
+            min_special: Minimum number of special characters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -428,12 +430,12 @@ class TenantSettings(Handle):
 
     @checked
     def resource_limits(self, *, timeout: float | timedelta | None = None) -> list[palette.ResourceLimit]:
-        """The limits of all kinds of resources.
+        """Lists the tenant's limits for all kinds of resources.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/resourceLimits`.
+        Calls `GET /v1/tenants/{tenantUid}/resourceLimits`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -447,12 +449,12 @@ class TenantSettings(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes limits; those of other kinds stay.
+        """Updates the given resource limits. Other limits are kept.
 
-        Mirrors `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
+        Calls `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -464,7 +466,7 @@ class TenantSettings(Handle):
 
 
 class AsyncTenantSettings(Handle):
-    """Settings of the tenant, by the uid that `Client.whoami` tells."""
+    """Manages the tenant's settings. Get the tenant UID from `Client.whoami`."""
 
     __slots__ = ()
 
@@ -472,17 +474,17 @@ class AsyncTenantSettings(Handle):
 
     @property
     def tenant_uid(self) -> str:
-        """The object's key."""
+        """The object's identifier."""
         return self._keys["tenant_uid"]
 
     @checked
     async def session_minutes(self, *, timeout: float | timedelta | None = None) -> int:
-        """How long a session lasts, in minutes.
+        """Gets the session timeout, in minutes.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/authTokenSettings`.
+        Calls `GET /v1/tenants/{tenantUid}/authTokenSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -491,12 +493,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def set_session_minutes(self, minutes: int, *, timeout: float | timedelta | None = None) -> None:
-        """Sets how long a session lasts, in minutes.
+        """Sets the session timeout, in minutes.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
+        Calls `PUT /v1/tenants/{tenantUid}/authTokenSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -508,12 +510,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def clusters(self, *, timeout: float | timedelta | None = None) -> TenantClusterSettings:
-        """What holds for all clusters.
+        """Gets the settings that apply to all clusters in the tenant.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/clusterSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -529,15 +531,15 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether nodes that fail are replaced by themselves.
+        """Sets whether unhealthy nodes are replaced automatically across the tenant.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
         Args:
-            is_disabled: Whether they are left as they are.
-            is_enabled: Whether the setting holds.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_disabled: Whether auto-remediation is turned off, so that unhealthy nodes are not replaced.
+            is_enabled: Whether this setting is in effect.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -551,12 +553,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def automatic_role_binding(self, *, timeout: float | timedelta | None = None) -> AutomaticRoleBinding | None:
-        """Whether users get their roles as role bindings in clusters by themselves.
+        """Checks whether Palette automatically creates cluster role bindings from users' roles.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -572,12 +574,12 @@ class AsyncTenantSettings(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says whether users get their roles as role bindings in clusters by themselves.
+        """Sets whether Palette automatically creates cluster role bindings from users' roles.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterRbacSettings`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -589,12 +591,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def developer_credit(self, *, timeout: float | timedelta | None = None) -> palette.DeveloperCredit:
-        """What the virtual clusters of each user may use.
+        """Gets the resource quota for each user's virtual clusters.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -612,17 +614,17 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says what the virtual clusters of each user may use.
+        """Sets the resource quota for each user's virtual clusters.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
         Args:
-            cpu: CPU cores.
-            memory_gib: Memory, in GiB.
-            storage_gib: Storage, in GiB.
-            virtual_clusters_limit: How many virtual clusters there may be.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cpu: Maximum number of CPU cores.
+            memory_gib: Maximum memory, in GiB.
+            storage_gib: Maximum storage, in GiB.
+            virtual_clusters_limit: Maximum number of virtual clusters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -638,12 +640,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def hides_system_cluster_groups(self, *, timeout: float | timedelta | None = None) -> bool:
-        """Whether users do not see the cluster groups of the installation.
+        """Checks whether system-scoped cluster groups are hidden from users.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/clusterGroup`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -654,12 +656,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def hide_system_cluster_groups(self, hide: bool, *, timeout: float | timedelta | None = None) -> None:
-        """Hides the cluster groups of the installation from users, or shows them.
+        """Sets whether system-scoped cluster groups are hidden from the tenant's users.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterGroup`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -671,12 +673,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def fips(self, *, timeout: float | timedelta | None = None) -> palette.FipsSettings:
-        """What may be used although it does not comply with FIPS.
+        """Gets the tenant's settings for non-FIPS features.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/preferences/fips`.
+        Calls `GET /v1/tenants/{tenantUid}/preferences/fips`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -693,16 +695,16 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says what may be used although it does not comply with FIPS.
+        """Sets which non-FIPS features the tenant allows.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/preferences/fips`.
+        Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
 
         Args:
-            cluster_features: Features of clusters, such as backups and scans.
-            cluster_imports: The import of clusters.
-            packs: Packs.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            cluster_features: Whether non-FIPS cluster features, such as backups and scans, are allowed.
+            cluster_imports: Whether importing non-FIPS clusters is allowed.
+            packs: Whether non-FIPS packs are allowed.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -717,12 +719,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def login_banner(self, *, timeout: float | timedelta | None = None) -> palette.LoginBanner:
-        """The login banner.
+        """Gets the tenant's login banner.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/loginBanner`.
+        Calls `GET /v1/tenants/{tenantUid}/loginBanner`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -741,14 +743,14 @@ class AsyncTenantSettings(Handle):
     ) -> None:
         """Replaces the login banner.
 
-        Mirrors `PUT /v1/tenants/{tenantUid}/loginBanner`.
+        Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
 
         Args:
-            is_enabled: Whether it is shown. By default it is if there is a text.
-            title: The title.
-            message: The text.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            is_enabled: Whether the login banner is shown. Default: true if `message` is set.
+            title: The title of the login banner.
+            message: The text of the login banner.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -763,12 +765,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def password_policy(self, *, timeout: float | timedelta | None = None) -> palette.PasswordPolicy:
-        """The password policy.
+        """Gets the tenant's password policy.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/password/policy`.
+        Calls `GET /v1/tenants/{tenantUid}/password/policy`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -793,20 +795,20 @@ class AsyncTenantSettings(Handle):
     ) -> None:
         """Replaces the password policy.
 
-        Mirrors `POST /v1/tenants/{tenantUid}/password/policy`.
+        Calls `POST /v1/tenants/{tenantUid}/password/policy`.
 
         Args:
-            expiry_days: After how many days a password expires.
-            reminder_days: How many days before that the user is reminded for the first time.
-            regex: The regular expression that passwords must match. The numbers of characters do not hold then.
-            min_length: The fewest characters.
-            max_length: The most characters.
-            min_uppercase: The fewest upper-case letters.
-            min_lowercase: The fewest lower-case letters.
-            min_digits: The fewest digits.
-            min_special: The fewest special characters.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            expiry_days: The number of days after which a password expires.
+            reminder_days: The number of days before expiry at which the user gets the first reminder.
+            regex: A regular expression that passwords must match. If set, the length and character rules do not apply.
+            min_length: Minimum password length.
+            max_length: Maximum password length.
+            min_uppercase: Minimum number of uppercase letters.
+            min_lowercase: Minimum number of lowercase letters.
+            min_digits: Minimum number of digits.
+            min_special: Minimum number of special characters.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -827,12 +829,12 @@ class AsyncTenantSettings(Handle):
 
     @checked
     async def resource_limits(self, *, timeout: float | timedelta | None = None) -> list[palette.ResourceLimit]:
-        """The limits of all kinds of resources.
+        """Lists the tenant's limits for all kinds of resources.
 
-        Mirrors `GET /v1/tenants/{tenantUid}/resourceLimits`.
+        Calls `GET /v1/tenants/{tenantUid}/resourceLimits`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.
@@ -846,12 +848,12 @@ class AsyncTenantSettings(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Changes limits; those of other kinds stay.
+        """Updates the given resource limits. Other limits are kept.
 
-        Mirrors `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
+        Calls `PATCH /v1/tenants/{tenantUid}/resourceLimits`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such tenant.

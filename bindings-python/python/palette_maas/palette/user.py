@@ -15,18 +15,18 @@ from .._pages import AsyncPages, Pages
 
 
 class User(Model):
-    """Who the credentials belong to. Mirrors `v1UserInfo`."""
+    """The user that the client's credentials belong to. Mirrors `v1UserInfo`."""
 
     __slots__ = ()
 
     @property
     def user_uid(self) -> str:
-        """The user's uid."""
+        """The UID of the user."""
         return self._get("user_uid")
 
     @property
     def tenant_uid(self) -> str:
-        """The tenant's uid."""
+        """The UID of the tenant."""
         return self._get("tenant_uid")
 
     @property
@@ -36,23 +36,23 @@ class User(Model):
 
 
 class UserAccount(Model):
-    """A user. Mirrors `v1User`."""
+    """A Palette user account. Mirrors `v1User`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The user's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> UserAccountSpec:
-        """What it consists of."""
+        """The specification of the user."""
         return self._get("spec")
 
     @property
     def status(self) -> UserAccountStatus:
-        """How it is."""
+        """The current status of the user."""
         return self._get("status")
 
     @other_name
@@ -67,44 +67,44 @@ class UserAccount(Model):
 
 
 class UserAccountSpec(Model):
-    """Who a user is. Mirrors `v1UserSpec`."""
+    """The name, email address and roles of a user. Mirrors `v1UserSpec`."""
 
     __slots__ = ()
 
     @property
     def email_id(self) -> str:
-        """The e-mail address."""
+        """The user's email address."""
         return self._get("email_id")
 
     @property
     def first_name(self) -> str:
-        """The first name."""
+        """The user's first name."""
         return self._get("first_name")
 
     @property
     def last_name(self) -> str:
-        """The last name."""
+        """The user's last name."""
         return self._get("last_name")
 
     @property
     def roles(self) -> list[str]:
-        """The roles' uids."""
+        """The UIDs of the roles."""
         return self._get("roles")
 
 
 class UserAccountStatus(Model):
-    """Whether a user can log in. Mirrors `v1UserStatus`."""
+    """The status of a user account. Mirrors `v1UserStatus`."""
 
     __slots__ = ()
 
     @property
     def activation_link(self) -> str:
-        """The address at which the user sets a password."""
+        """The link at which the user activates the account and sets a password."""
         return self._get("activation_link")
 
     @property
     def is_active(self) -> bool:
-        """Whether it is active."""
+        """Whether the user account is active."""
         return self._get("is_active")
 
     @property
@@ -125,33 +125,33 @@ class UserRoles(Model):
 
     @property
     def inherited_roles(self) -> list[palette.Reference]:
-        """The roles that come from teams."""
+        """The roles that are inherited from teams."""
         return self._get("inherited_roles")
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The roles."""
+        """The assigned roles."""
         return self._get("roles")
 
 
 class UserSummary(Model):
-    """A user in a list, with roles, teams and projects. Mirrors `v1UserSummary`."""
+    """A summary of a user, including roles, teams and projects. Mirrors `v1UserSummary`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The user's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> UserSummarySpec:
-        """What it consists of."""
+        """The specification of the user."""
         return self._get("spec")
 
     @property
     def status(self) -> UserAccountStatus:
-        """How it is."""
+        """The current status of the user."""
         return self._get("status")
 
     @other_name
@@ -166,48 +166,48 @@ class UserSummary(Model):
 
 
 class UserSummarySpec(Model):
-    """Who a listed user is. Mirrors `v1UserSpecSummary`."""
+    """The name, roles, teams and projects in a user summary. Mirrors `v1UserSpecSummary`."""
 
     __slots__ = ()
 
     @property
     def email_id(self) -> str:
-        """The e-mail address."""
+        """The user's email address."""
         return self._get("email_id")
 
     @property
     def first_name(self) -> str:
-        """The first name."""
+        """The user's first name."""
         return self._get("first_name")
 
     @property
     def last_name(self) -> str:
-        """The last name."""
+        """The user's last name."""
         return self._get("last_name")
 
     @property
     def projects(self) -> list[palette.Reference]:
-        """The projects."""
+        """The projects that the user can access."""
         return self._get("projects")
 
     @property
     def projects_count(self) -> int:
-        """How many projects there are."""
+        """The number of projects that the user can access."""
         return self._get("projects_count")
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The roles."""
+        """The assigned roles."""
         return self._get("roles")
 
     @property
     def teams(self) -> list[palette.Reference]:
-        """The teams."""
+        """The teams that the user belongs to."""
         return self._get("teams")
 
 
 class Users(Calls):
-    """Users of the tenant."""
+    """Manages the users of the tenant."""
 
     __slots__ = ()
 
@@ -221,16 +221,17 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[UserAccount]:
-        """All of them, page by page.
+        """Lists the users, one page at a time.
 
-        Mirrors `GET /v1/users`.
+        Calls `GET /v1/users`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "Users.list", {
             "filters": filters,
@@ -250,17 +251,17 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[UserSummary]:
-        """Users with their roles, teams and projects.
+        """Searches for users. The results include their roles, teams and projects.
 
-        Mirrors `POST /v1/users/summary`.
+        Calls `POST /v1/users/summary`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            email: Exactly this e-mail address.
-            email_contains: A part of the e-mail address.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            email: Only the user with exactly this email address.
+            email_contains: Only users whose email address contains this text.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Users.search", {
             "name": name,
@@ -272,12 +273,12 @@ class Users(Calls):
 
     @checked
     def get(self, uid: str | UserAccount | UserSummary, *, timeout: float | timedelta | None = None) -> UserAccount:
-        """One user.
+        """Gets a user.
 
-        Mirrors `GET /v1/users/{uid}`.
+        Calls `GET /v1/users/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -298,20 +299,20 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Invites a user and returns the uid.
+        """Invites a user and returns the UID.
 
-        Mirrors `POST /v1/users`.
+        Calls `POST /v1/users`.
 
         Args:
-            name: The name.
-            email: The e-mail address, to which the invitation goes.
-            first_name: The first name.
-            last_name: The last name.
-            login_mode: How the user logs in.
-            roles: The roles' uids.
-            teams: The teams' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the user.
+            email: The user's email address. Palette sends the invitation there.
+            first_name: The user's first name.
+            last_name: The user's last name.
+            login_mode: The login method of the user.
+            roles: The UIDs of the roles.
+            teams: The UIDs of the teams to add the user to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Users.create", {
             "name": name,
@@ -337,18 +338,18 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a user's name, address and roles.
+        """Replaces a user's name, email address and roles.
 
-        Mirrors `PUT /v1/users/{uid}`.
+        Calls `PUT /v1/users/{uid}`.
 
         Args:
-            name: The name.
-            email: The e-mail address.
-            first_name: The first name.
-            last_name: The last name.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the user.
+            email: The user's email address.
+            first_name: The user's first name.
+            last_name: The user's last name.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -367,10 +368,10 @@ class Users(Calls):
     def delete(self, uid: str | UserAccount | UserSummary, *, timeout: float | timedelta | None = None) -> None:
         """Deletes a user.
 
-        Mirrors `DELETE /v1/users/{uid}`.
+        Calls `DELETE /v1/users/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -384,12 +385,12 @@ class Users(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> UserRoles:
-        """The roles in the tenant.
+        """Lists the user's tenant roles.
 
-        Mirrors `GET /v1/users/{uid}/roles`.
+        Calls `GET /v1/users/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -404,12 +405,12 @@ class Users(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in the tenant.
+        """Replaces all of the user's tenant roles.
 
-        Mirrors `PUT /v1/users/{uid}/roles`.
+        Calls `PUT /v1/users/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -423,12 +424,12 @@ class Users(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectRoles]:
-        """The roles in each project.
+        """Lists the user's roles in each project.
 
-        Mirrors `GET /v1/users/{uid}/projects`.
+        Calls `GET /v1/users/{uid}/projects`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -444,14 +445,14 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in projects.
+        """Replaces all of the user's project roles.
 
-        Mirrors `PUT /v1/users/{uid}/projects`.
+        Calls `PUT /v1/users/{uid}/projects`.
 
         Args:
-            projects: The projects with the roles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            projects: The complete list of projects and roles. An empty list removes all project roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -465,12 +466,12 @@ class Users(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ResourceRoles]:
-        """The roles that hold for resources with certain tags.
+        """Lists the user's resource roles, which apply to resources that match tag filters.
 
-        Mirrors `GET /v1/users/{uid}/resourceRoles`.
+        Calls `GET /v1/users/{uid}/resourceRoles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -488,16 +489,16 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds roles that hold for resources with certain tags.
+        """Assigns resource roles to the user. They apply to resources that match tag filters.
 
-        Mirrors `POST /v1/users/{uid}/resourceRoles`.
+        Calls `POST /v1/users/{uid}/resourceRoles`.
 
         Args:
-            filter_uids: The tag filters' uids.
-            project_uids: The projects' uids.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filter_uids: The UIDs of the tag filters that select the resources.
+            project_uids: The UIDs of the projects that the roles apply to.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -518,12 +519,12 @@ class Users(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Removes roles that hold for resources with certain tags.
+        """Removes a resource role assignment from the user.
 
-        Mirrors `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
+        Calls `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -537,12 +538,12 @@ class Users(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectWorkspaceRoles]:
-        """The roles in each workspace, by project.
+        """Lists the user's roles in each workspace, grouped by project.
 
-        Mirrors `GET /v1/workspaces/users/{userUid}/roles`.
+        Calls `GET /v1/workspaces/users/{userUid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -558,14 +559,14 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in workspaces.
+        """Replaces all of the user's workspace roles.
 
-        Mirrors `PUT /v1/workspaces/users/{userUid}/roles`.
+        Calls `PUT /v1/workspaces/users/{userUid}/roles`.
 
         Args:
-            workspaces: The workspaces; none takes all roles away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            workspaces: The complete list of workspaces and roles. An empty list removes all workspace roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -578,7 +579,7 @@ class Users(Calls):
 
 
 class AsyncUsers(Calls):
-    """Users of the tenant."""
+    """Manages the users of the tenant."""
 
     __slots__ = ()
 
@@ -592,16 +593,17 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[UserAccount]:
-        """All of them, page by page.
+        """Lists the users, one page at a time.
 
-        Mirrors `GET /v1/users`.
+        Calls `GET /v1/users`.
 
         Args:
-            filters: A condition like `metadata.name=lab`; `AND` and `OR` stand without blanks.
-            order_by: An order like `metadata.name=1`; `-1` means descending.
-            fields: The fields to answer. All by default.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
+                without spaces.
+            order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
+            fields: The fields to include in the response. Default: all fields.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "Users.list", {
             "filters": filters,
@@ -621,17 +623,17 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> List[UserSummary]:
-        """Users with their roles, teams and projects.
+        """Searches for users. The results include their roles, teams and projects.
 
-        Mirrors `POST /v1/users/summary`.
+        Calls `POST /v1/users/summary`.
 
         Args:
-            name: Exactly this name.
-            name_contains: A part of the name.
-            email: Exactly this e-mail address.
-            email_contains: A part of the e-mail address.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: Only results with exactly this name.
+            name_contains: Only results whose name contains this text.
+            email: Only the user with exactly this email address.
+            email_contains: Only users whose email address contains this text.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Users.search", {
             "name": name,
@@ -648,12 +650,12 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> UserAccount:
-        """One user.
+        """Gets a user.
 
-        Mirrors `GET /v1/users/{uid}`.
+        Calls `GET /v1/users/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -674,20 +676,20 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Invites a user and returns the uid.
+        """Invites a user and returns the UID.
 
-        Mirrors `POST /v1/users`.
+        Calls `POST /v1/users`.
 
         Args:
-            name: The name.
-            email: The e-mail address, to which the invitation goes.
-            first_name: The first name.
-            last_name: The last name.
-            login_mode: How the user logs in.
-            roles: The roles' uids.
-            teams: The teams' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the user.
+            email: The user's email address. Palette sends the invitation there.
+            first_name: The user's first name.
+            last_name: The user's last name.
+            login_mode: The login method of the user.
+            roles: The UIDs of the roles.
+            teams: The UIDs of the teams to add the user to.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Users.create", {
             "name": name,
@@ -713,18 +715,18 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a user's name, address and roles.
+        """Replaces a user's name, email address and roles.
 
-        Mirrors `PUT /v1/users/{uid}`.
+        Calls `PUT /v1/users/{uid}`.
 
         Args:
-            name: The name.
-            email: The e-mail address.
-            first_name: The first name.
-            last_name: The last name.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the user.
+            email: The user's email address.
+            first_name: The user's first name.
+            last_name: The user's last name.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -743,10 +745,10 @@ class AsyncUsers(Calls):
     async def delete(self, uid: str | UserAccount | UserSummary, *, timeout: float | timedelta | None = None) -> None:
         """Deletes a user.
 
-        Mirrors `DELETE /v1/users/{uid}`.
+        Calls `DELETE /v1/users/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -760,12 +762,12 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> UserRoles:
-        """The roles in the tenant.
+        """Lists the user's tenant roles.
 
-        Mirrors `GET /v1/users/{uid}/roles`.
+        Calls `GET /v1/users/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -780,12 +782,12 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in the tenant.
+        """Replaces all of the user's tenant roles.
 
-        Mirrors `PUT /v1/users/{uid}/roles`.
+        Calls `PUT /v1/users/{uid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -799,12 +801,12 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectRoles]:
-        """The roles in each project.
+        """Lists the user's roles in each project.
 
-        Mirrors `GET /v1/users/{uid}/projects`.
+        Calls `GET /v1/users/{uid}/projects`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -820,14 +822,14 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in projects.
+        """Replaces all of the user's project roles.
 
-        Mirrors `PUT /v1/users/{uid}/projects`.
+        Calls `PUT /v1/users/{uid}/projects`.
 
         Args:
-            projects: The projects with the roles; none removes all.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            projects: The complete list of projects and roles. An empty list removes all project roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -845,12 +847,12 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ResourceRoles]:
-        """The roles that hold for resources with certain tags.
+        """Lists the user's resource roles, which apply to resources that match tag filters.
 
-        Mirrors `GET /v1/users/{uid}/resourceRoles`.
+        Calls `GET /v1/users/{uid}/resourceRoles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -868,16 +870,16 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Adds roles that hold for resources with certain tags.
+        """Assigns resource roles to the user. They apply to resources that match tag filters.
 
-        Mirrors `POST /v1/users/{uid}/resourceRoles`.
+        Calls `POST /v1/users/{uid}/resourceRoles`.
 
         Args:
-            filter_uids: The tag filters' uids.
-            project_uids: The projects' uids.
-            roles: The roles' uids.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            filter_uids: The UIDs of the tag filters that select the resources.
+            project_uids: The UIDs of the projects that the roles apply to.
+            roles: The UIDs of the roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -898,12 +900,12 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Removes roles that hold for resources with certain tags.
+        """Removes a resource role assignment from the user.
 
-        Mirrors `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
+        Calls `DELETE /v1/users/{uid}/resourceRoles/{resourceRoleUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -920,12 +922,12 @@ class AsyncUsers(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[palette.ProjectWorkspaceRoles]:
-        """The roles in each workspace, by project.
+        """Lists the user's roles in each workspace, grouped by project.
 
-        Mirrors `GET /v1/workspaces/users/{userUid}/roles`.
+        Calls `GET /v1/workspaces/users/{userUid}/roles`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.
@@ -941,14 +943,14 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Makes these the only roles in workspaces.
+        """Replaces all of the user's workspace roles.
 
-        Mirrors `PUT /v1/workspaces/users/{userUid}/roles`.
+        Calls `PUT /v1/workspaces/users/{userUid}/roles`.
 
         Args:
-            workspaces: The workspaces; none takes all roles away.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            workspaces: The complete list of workspaces and roles. An empty list removes all workspace roles.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such user.

@@ -11,29 +11,29 @@ from .._typing import NotRequired, TypedDict
 
 
 VariableFormat = Literal["string", "number", "boolean", "ipv4", "ipv4cidr", "ipv6", "version", "base64"]
-"""What the value of a variable is. Mirrors `v1VariableFormat`.
+"""The data type of a profile variable. Mirrors `v1VariableFormat`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `string`: Text.
+* `string`: A text string.
 * `number`: A number.
 * `boolean`: `true` or `false`.
 * `ipv4`: An IPv4 address.
-* `ipv4cidr`: An IPv4 network.
+* `ipv4cidr`: An IPv4 CIDR.
 * `ipv6`: An IPv6 address.
-* `version`: A version.
-* `base64`: Anything, in base64.
+* `version`: A version number.
+* `base64`: Base64-encoded data.
 """
 
 
 VariableInput = Literal["text", "dropdown", "multiline"]
-"""How people enter a value. Mirrors `v1VariableInputType`.
+"""The input control that the Palette console shows for a variable. Mirrors `v1VariableInputType`.
 
-A newer server may know more of them.
+A newer server may return other values.
 
-* `text`: In one line.
-* `dropdown`: By choosing.
-* `multiline`: In several lines.
+* `text`: A single-line text field.
+* `dropdown`: A dropdown list.
+* `multiline`: A multi-line text field.
 """
 
 
@@ -44,57 +44,57 @@ class ClusterVariable(Model):
 
     @property
     def default_value(self) -> str:
-        """The value if none is given."""
+        """The default value of the variable."""
         return self._get("default_value")
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the variable."""
         return self._get("description")
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the variable."""
         return self._get("display_name")
 
     @property
     def format(self) -> VariableFormat | None:
-        """The format."""
+        """The expected format of the value."""
         return self._get("format")
 
     @property
     def hidden(self) -> bool:
-        """Whether people do not see it."""
+        """Whether the variable is hidden in the Palette console."""
         return self._get("hidden")
 
     @property
     def immutable(self) -> bool:
-        """Whether it cannot be changed once a cluster has it."""
+        """Whether the value cannot be changed after it is set on a cluster."""
         return self._get("immutable")
 
     @property
     def input_type(self) -> VariableInput | None:
-        """How people enter it."""
+        """The input control that the Palette console shows for the variable."""
         return self._get("input_type")
 
     @property
     def is_sensitive(self) -> bool:
-        """Whether it is secret; the server then shows a mask."""
+        """Whether the value is sensitive. Palette masks sensitive values in responses."""
         return self._get("is_sensitive")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the variable."""
         return self._get("name")
 
     @property
     def options(self) -> list[VariableChoice]:
-        """What to choose from."""
+        """The choices available for the variable."""
         return self._get("options")
 
     @property
     def regex(self) -> str:
-        """What the value must match."""
+        """A regular expression that the value must match."""
         return self._get("regex")
 
     @property
@@ -104,7 +104,7 @@ class ClusterVariable(Model):
 
     @property
     def value(self) -> str:
-        """The value on this cluster; a mask if it is secret."""
+        """The value on this cluster. Masked if the variable is sensitive."""
         return self._get("value")
 
 
@@ -115,12 +115,12 @@ class ClusterVariables(Model):
 
     @property
     def profile_uid(self) -> str:
-        """The profile's uid."""
+        """The UID of the profile."""
         return self._get("profile_uid")
 
     @property
     def variables(self) -> list[ClusterVariable]:
-        """The variables."""
+        """The variables and their values on the cluster."""
         return self._get("variables")
 
 
@@ -128,71 +128,71 @@ class ProfileValuesOptions(TypedDict):
     """Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`."""
 
     profile_uid: str
-    """The profile's uid."""
+    """The UID of the profile."""
     variables: NotRequired[Sequence[palette.Variable | Mapping[str, Any]]]
-    """The variables."""
+    """The variables and the values to set."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class ProfileVariable(Model):
-    """A variable of a profile. Mirrors `v1Variable`."""
+    """The definition of a cluster profile variable. Mirrors `v1Variable`."""
 
     __slots__ = ()
 
     @property
     def default_value(self) -> str:
-        """The value if none is given."""
+        """The default value of the variable."""
         return self._get("default_value")
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the variable."""
         return self._get("description")
 
     @property
     def display_name(self) -> str:
-        """The name for people."""
+        """The display name of the variable."""
         return self._get("display_name")
 
     @property
     def format(self) -> VariableFormat | None:
-        """The format."""
+        """The expected format of the value."""
         return self._get("format")
 
     @property
     def hidden(self) -> bool:
-        """Whether people do not see it."""
+        """Whether the variable is hidden in the Palette console."""
         return self._get("hidden")
 
     @property
     def immutable(self) -> bool:
-        """Whether it cannot be changed once a cluster has it."""
+        """Whether the value cannot be changed after it is set on a cluster."""
         return self._get("immutable")
 
     @property
     def input_type(self) -> VariableInput | None:
-        """How people enter it."""
+        """The input control that the Palette console shows for the variable."""
         return self._get("input_type")
 
     @property
     def is_sensitive(self) -> bool:
-        """Whether it is secret; the server then shows a mask."""
+        """Whether the value is sensitive. Palette masks sensitive values in responses."""
         return self._get("is_sensitive")
 
     @property
     def name(self) -> str:
-        """The name."""
+        """The name of the variable."""
         return self._get("name")
 
     @property
     def options(self) -> list[VariableChoice]:
-        """What to choose from."""
+        """The choices available for the variable."""
         return self._get("options")
 
     @property
     def regex(self) -> str:
-        """What the value must match."""
+        """A regular expression that the value must match."""
         return self._get("regex")
 
     @property
@@ -202,72 +202,72 @@ class ProfileVariable(Model):
 
 
 class VariableChoice(Model):
-    """A value to choose. Mirrors `v1VariableOption`."""
+    """One choice in a variable's dropdown list. Mirrors `v1VariableOption`."""
 
     __slots__ = ()
 
     @property
     def is_default(self) -> bool:
-        """Whether it is the default."""
+        """Whether this is the default choice."""
         return self._get("is_default")
 
     @property
     def description(self) -> str:
-        """What it is, for people."""
+        """A description of the choice."""
         return self._get("description")
 
     @property
     def label(self) -> str:
-        """The name for people."""
+        """The display name of the choice."""
         return self._get("label")
 
     @property
     def value(self) -> str:
-        """The value."""
+        """The value of the choice."""
         return self._get("value")
 
 
 class VariableChoiceOptions(TypedDict):
-    """A value to choose. Mirrors `v1VariableOption`."""
+    """One choice in a variable's dropdown list. Mirrors `v1VariableOption`."""
 
     is_default: NotRequired[bool]
-    """Whether it is the default."""
+    """Whether this is the default choice."""
     description: NotRequired[str]
-    """What it is, for people."""
+    """A description of the choice."""
     label: NotRequired[str]
-    """The name for people."""
+    """The display name of the choice."""
     value: str
-    """The value."""
+    """The value of the choice."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class VariableOptions(TypedDict):
-    """A variable of a profile as it is to be. Mirrors `v1Variable`."""
+    """The desired definition of a cluster profile variable. Mirrors `v1Variable`."""
 
     default_value: NotRequired[str]
-    """The value if none is given."""
+    """The default value of the variable."""
     description: NotRequired[str]
-    """What it is, for people."""
+    """A description of the variable."""
     display_name: NotRequired[str]
-    """The name for people."""
+    """The display name of the variable."""
     format: NotRequired[VariableFormat]
-    """The format."""
+    """The expected format of the value."""
     hidden: NotRequired[bool]
-    """Whether people do not see it."""
+    """Whether the variable is hidden in the Palette console."""
     immutable: NotRequired[bool]
-    """Whether it cannot be changed once a cluster has it."""
+    """Whether the value cannot be changed after it is set on a cluster."""
     input_type: NotRequired[VariableInput]
-    """How people enter it."""
+    """The input control that the Palette console shows for the variable."""
     is_sensitive: NotRequired[bool]
-    """Whether it is secret; the server then shows a mask."""
+    """Whether the value is sensitive. Palette masks sensitive values in responses."""
     name: str
-    """The name."""
+    """The name of the variable."""
     options: NotRequired[Sequence[VariableChoiceOptions | Mapping[str, Any]]]
-    """What to choose from."""
+    """The choices available for the variable."""
     regex: NotRequired[str]
-    """What the value must match."""
+    """A regular expression that the value must match."""
     required: NotRequired[bool]
     """Whether a value is required."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -14,39 +14,41 @@ from .._typing import NotRequired, TypedDict
 
 
 class AllocatedResource(Model):
-    """How much of a resource is used. Mirrors `v1DashboardWorkspaceResourceAllocation`."""
+    """The allocated and used amounts of one resource. Mirrors `v1DashboardWorkspaceResourceAllocation`."""
 
     __slots__ = ()
 
     @property
     def allocated(self) -> float:
-        """What may be used."""
+        """The amount that is allocated."""
         return self._get("allocated")
 
     @property
     def used(self) -> float:
-        """What is used."""
+        """The amount that is in use."""
         return self._get("used")
 
 
 class Workspace(Model):
-    """A workspace. Mirrors `v1Workspace`."""
+    """A workspace: namespaces across several clusters, with shared quotas, role bindings and backups. Mirrors
+    `v1Workspace`.
+    """
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The workspace's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> WorkspaceSpec:
-        """What it consists of."""
+        """The specification of the workspace."""
         return self._get("spec")
 
     @property
     def status(self) -> WorkspaceStatus:
-        """How it is."""
+        """The current status of the workspace."""
         return self._get("status")
 
     @other_name
@@ -61,13 +63,15 @@ class Workspace(Model):
 
 
 class WorkspaceCluster(Model):
-    """A cluster of a workspace or a cluster group. Mirrors `v1WorkspaceClusterRef` and `v1ClusterGroupClusterRef`."""
+    """A reference to a cluster in a workspace or cluster group. Mirrors `v1WorkspaceClusterRef` and
+    `v1ClusterGroupClusterRef`.
+    """
 
     __slots__ = ()
 
     @property
     def uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("uid")
 
     @property
@@ -77,81 +81,81 @@ class WorkspaceCluster(Model):
 
 
 class WorkspaceClusterLimits(TypedDict):
-    """What a namespace may use on one cluster. Mirrors `v1ClusterResourceAllocation`."""
+    """The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | WorkspaceCluster
-    """The cluster's uid."""
+    """The UID of the cluster."""
     cpu_cores: NotRequired[float]
-    """The most CPU cores."""
+    """Maximum number of CPU cores."""
     memory_mib: NotRequired[float]
-    """The most memory, in MiB."""
+    """Maximum memory, in MiB."""
     gpu_limit: NotRequired[int]
-    """The most GPUs."""
+    """Maximum number of GPUs."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class WorkspaceClusterOptions(TypedDict):
     """A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | WorkspaceCluster
-    """The cluster's uid."""
+    """The UID of the cluster."""
     name: NotRequired[str]
     """The cluster's name."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class WorkspaceClusterResources(Model):
-    """What a namespace may use on one cluster. Mirrors `v1ClusterResourceAllocation`."""
+    """The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def resources(self) -> palette.NamespaceResources | None:
-        """What it may use."""
+        """The CPU, memory and GPU limits."""
         return self._get("resources")
 
 
 class WorkspaceError(Model):
-    """Why something could not be set up on a cluster. Mirrors `v1WorkspaceError`."""
+    """An error from applying a workspace resource to a cluster. Mirrors `v1WorkspaceError`."""
 
     __slots__ = ()
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")
 
     @property
     def message(self) -> str:
-        """A sentence."""
+        """A human-readable message with details."""
         return self._get("message")
 
     @property
     def name(self) -> str:
-        """The name of what could not be set up."""
+        """The name of the resource that failed."""
         return self._get("name")
 
     @property
     def resource_type(self) -> str:
-        """What it is."""
+        """The type of the resource that failed."""
         return self._get("resource_type")
 
 
 class WorkspaceImages(Model):
-    """Which images a namespace may not run. Mirrors `v1WorkspaceNamespaceImage`."""
+    """The container images that are not allowed in a namespace. Mirrors `v1WorkspaceNamespaceImage`."""
 
     __slots__ = ()
 
     @property
     def denied(self) -> list[str]:
-        """The images, e.g. `nginx:latest`."""
+        """The denied images, such as `nginx:latest`."""
         return self._get("denied")
 
 
@@ -162,7 +166,7 @@ class WorkspaceNamespace(Model):
 
     @property
     def name(self) -> str:
-        """The name, or a pattern."""
+        """The namespace name, or a regular expression if `is_regex` is set."""
         return self._get("name")
 
     @property
@@ -172,12 +176,12 @@ class WorkspaceNamespace(Model):
 
     @property
     def image(self) -> WorkspaceImages | None:
-        """Which images it may not run."""
+        """The container images that are not allowed in the namespace."""
         return self._get("image")
 
     @property
     def resources(self) -> WorkspaceNamespaceResources | None:
-        """What it may use."""
+        """The resource quotas of the namespace."""
         return self._get("resources")
 
 
@@ -185,137 +189,137 @@ class WorkspaceNamespaceOptions(TypedDict):
     """A namespace of a workspace. Mirrors `v1WorkspaceClusterNamespace`."""
 
     name: str
-    """The name, or a pattern."""
+    """The namespace name, or a regular expression if `is_regex` is set."""
     is_regex: NotRequired[bool]
     """Whether the name is a regular expression."""
     denied_images: NotRequired[str | Sequence[str]]
-    """The images that it may not run, e.g. `nginx:latest`."""
+    """The container images that are not allowed in the namespace, such as `nginx:latest`."""
     cpu_cores: NotRequired[float]
-    """The most CPU cores on each cluster."""
+    """Maximum number of CPU cores on each cluster."""
     memory_mib: NotRequired[float]
-    """The most memory on each cluster, in MiB."""
+    """Maximum memory on each cluster, in MiB."""
     gpu_limit: NotRequired[int]
-    """The most GPUs on each cluster."""
+    """Maximum number of GPUs on each cluster."""
     clusters: NotRequired[Sequence[WorkspaceClusterLimits | Mapping[str, Any]]]
-    """Clusters that have limits of their own."""
+    """The quotas for specific clusters, which override the defaults."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class WorkspaceNamespaceResources(Model):
-    """What a namespace of a workspace may use. Mirrors `v1WorkspaceNamespaceResourceAllocation`."""
+    """The resource quotas of a namespace in a workspace. Mirrors `v1WorkspaceNamespaceResourceAllocation`."""
 
     __slots__ = ()
 
     @property
     def clusters(self) -> list[WorkspaceClusterResources]:
-        """On clusters that have limits of their own."""
+        """The quotas for specific clusters, which override the default."""
         return self._get("clusters")
 
     @property
     def default(self) -> palette.NamespaceResources | None:
-        """On every other cluster."""
+        """The default quota, for clusters that have no specific quota."""
         return self._get("default")
 
 
 class WorkspaceNamespaceUsage(Model):
-    """What a namespace of a workspace uses. Mirrors `v1DashboardWorkspaceNamespaceAllocation`."""
+    """The resource usage of one namespace in a workspace. Mirrors `v1DashboardWorkspaceNamespaceAllocation`."""
 
     __slots__ = ()
 
     @property
     def name(self) -> str:
-        """The namespace."""
+        """The name of the namespace."""
         return self._get("name")
 
     @property
     def total(self) -> WorkspaceUsage | None:
-        """On all clusters together."""
+        """The namespace's combined resource usage across all clusters."""
         return self._get("total")
 
 
 class WorkspacePolicies(Model):
-    """What is done in a workspace by itself. Mirrors `v1WorkspacePolicies`."""
+    """The policies of a workspace. Mirrors `v1WorkspacePolicies`."""
 
     __slots__ = ()
 
     @property
     def backup(self) -> palette.WorkspaceBackupConfig | None:
-        """Backups."""
+        """The backup policy of the workspace."""
         return self._get("backup")
 
 
 class WorkspaceQuota(Model):
-    """What all namespaces of a workspace together may use. Mirrors `v1WorkspaceQuota`."""
+    """The resource quota for all namespaces in a workspace combined. Mirrors `v1WorkspaceQuota`."""
 
     __slots__ = ()
 
     @property
     def resources(self) -> palette.NamespaceResources | None:
-        """The resources; 0 means no limit."""
+        """The CPU, memory and GPU limits. 0 means no limit."""
         return self._get("resources")
 
 
 class WorkspaceSpec(Model):
-    """What a workspace consists of. Mirrors `v1WorkspaceSpec`."""
+    """The specification of a workspace. Mirrors `v1WorkspaceSpec`."""
 
     __slots__ = ()
 
     @property
     def clusters(self) -> list[WorkspaceCluster]:
-        """The clusters."""
+        """The clusters in the workspace."""
         return self._get("clusters")
 
     @property
     def namespaces(self) -> list[WorkspaceNamespace]:
-        """The namespaces."""
+        """The namespaces in the workspace."""
         return self._get("namespaces")
 
     @property
     def rbacs(self) -> list[palette.Rbac]:
-        """The role bindings."""
+        """The Kubernetes role bindings."""
         return self._get("rbacs")
 
     @property
     def policies(self) -> WorkspacePolicies | None:
-        """What is done by itself."""
+        """The policies of the workspace, such as scheduled backups."""
         return self._get("policies")
 
     @property
     def quota(self) -> WorkspaceQuota | None:
-        """What all namespaces together may use."""
+        """The resource quota for all namespaces in the workspace combined."""
         return self._get("quota")
 
 
 class WorkspaceStatus(Model):
-    """What could not be set up in a workspace. Mirrors `v1WorkspaceStatus`."""
+    """The errors from applying a workspace to its clusters. Mirrors `v1WorkspaceStatus`."""
 
     __slots__ = ()
 
     @property
     def errors(self) -> list[WorkspaceError]:
-        """What is wrong."""
+        """The errors that occurred."""
         return self._get("errors")
 
 
 class WorkspaceSummary(Model):
-    """A workspace in a list. Mirrors `v1DashboardWorkspace`."""
+    """A summary of a workspace, as returned by list calls. Mirrors `v1DashboardWorkspace`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The workspace's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> WorkspaceSummarySpec:
-        """What it consists of."""
+        """The specification of the workspace."""
         return self._get("spec")
 
     @property
     def status(self) -> WorkspaceSummaryStatus:
-        """How it is."""
+        """The current status of the workspace."""
         return self._get("status")
 
     @other_name
@@ -330,45 +334,45 @@ class WorkspaceSummary(Model):
 
 
 class WorkspaceSummaryQuota(Model):
-    """What a listed workspace may use. Mirrors `v1DashboardWorkspaceQuota`."""
+    """The resource quota in a workspace summary. Mirrors `v1DashboardWorkspaceQuota`."""
 
     __slots__ = ()
 
     @property
     def resources(self) -> WorkspaceSummaryResources | None:
-        """The resources."""
+        """The CPU, memory and GPU limits."""
         return self._get("resources")
 
 
 class WorkspaceSummaryResources(Model):
-    """What a listed workspace may use. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`."""
+    """The CPU, memory and GPU limits in a workspace summary. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`."""
 
     __slots__ = ()
 
     @property
     def cpu(self) -> float:
-        """CPU cores."""
+        """Maximum number of CPU cores."""
         return self._get("cpu")
 
     @property
     def gpu(self) -> palette.GpuLimit | None:
-        """GPUs."""
+        """The GPU limit."""
         return self._get("gpu")
 
     @property
     def memory(self) -> float:
-        """Memory, in MiB."""
+        """Maximum memory, in MiB."""
         return self._get("memory")
 
 
 class WorkspaceSummarySpec(Model):
-    """What a listed workspace consists of. Mirrors `v1DashboardWorkspaceSpec`."""
+    """The specification in a workspace summary. Mirrors `v1DashboardWorkspaceSpec`."""
 
     __slots__ = ()
 
     @property
     def clusters(self) -> list[palette.Reference]:
-        """The clusters."""
+        """The clusters in the workspace."""
         return self._get("clusters")
 
     @property
@@ -378,44 +382,44 @@ class WorkspaceSummarySpec(Model):
 
     @property
     def quota(self) -> WorkspaceSummaryQuota | None:
-        """What all namespaces together may use."""
+        """The resource quota for all namespaces in the workspace combined."""
         return self._get("quota")
 
 
 class WorkspaceSummaryStatus(Model):
-    """What a workspace uses. Mirrors `v1DashboardWorkspaceStatus`."""
+    """The resource usage of a workspace. Mirrors `v1DashboardWorkspaceStatus`."""
 
     __slots__ = ()
 
     @property
     def namespaces(self) -> list[WorkspaceNamespaceUsage]:
-        """Each namespace."""
+        """The resource usage of each namespace."""
         return self._get("namespaces")
 
     @property
     def total(self) -> WorkspaceUsage | None:
-        """All of them together."""
+        """The combined resource usage of all namespaces."""
         return self._get("total")
 
 
 class WorkspaceUsage(Model):
-    """What is used. Mirrors `v1DashboardWorkspaceAllocation`."""
+    """The CPU and memory usage of a workspace or namespace. Mirrors `v1DashboardWorkspaceAllocation`."""
 
     __slots__ = ()
 
     @property
     def cpu(self) -> AllocatedResource | None:
-        """CPU."""
+        """The CPU usage."""
         return self._get("cpu")
 
     @property
     def memory(self) -> AllocatedResource | None:
-        """Memory."""
+        """The memory usage."""
         return self._get("memory")
 
 
 class Workspaces(Calls):
-    """Workspaces of a project."""
+    """Manages the workspaces of a project."""
 
     __slots__ = ()
 
@@ -426,10 +430,10 @@ class Workspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.WorkspaceBackups | None:
-        """The backups of a workspace, and when they are made by themselves; nothing if there never was one.
+        """Gets a workspace's backup schedule and backups. Returns `None` if the workspace has never had a backup.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Workspaces.backups", {"uid": uid}, timeout)
 
@@ -444,14 +448,14 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says when backups of a workspace are made by themselves, and what they hold.
+        """Sets the schedule and content of a workspace's backups.
 
         Args:
-            backup: When, and what the backups hold.
-            clusters: The clusters' uids.
-            all_clusters: Whether all clusters of the workspace are meant. By default they are if none is named.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            backup: The schedule and content of the backups.
+            clusters: The UIDs of the clusters to back up.
+            all_clusters: Whether to back up all clusters in the workspace. Default: true if `clusters` is empty.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         self._client.invoke("Workspaces.set_backup_policy", {
             "uid": uid,
@@ -463,24 +467,24 @@ class Workspaces(Calls):
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[WorkspaceSummary]:
-        """All of them.
+        """Lists all workspaces.
 
-        Mirrors `GET /v1/dashboard/workspaces`.
+        Calls `GET /v1/dashboard/workspaces`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Workspaces.list", {}, timeout)
 
     @checked
     def find(self, name: str, *, timeout: float | timedelta | None = None) -> Workspace:
-        """The one with exactly this name.
+        """Finds a workspace by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a workspace with this name.
         """
         return self._client.invoke("Workspaces.find", {"name": name}, timeout)
 
@@ -491,12 +495,12 @@ class Workspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Workspace:
-        """One workspace.
+        """Gets a workspace.
 
-        Mirrors `GET /v1/workspaces/{uid}`.
+        Calls `GET /v1/workspaces/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -520,23 +524,23 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a workspace and returns its uid.
+        """Creates a workspace and returns its UID.
 
-        Mirrors `POST /v1/workspaces`.
+        Calls `POST /v1/workspaces`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            clusters: The clusters.
-            namespaces: The namespaces.
-            rbacs: The role bindings.
-            backup_policy: When backups are made by themselves, and what they hold.
-            cpu_cores: The CPU cores that all namespaces together may use. By default there is no limit.
-            memory_mib: The memory that all namespaces together may use, in MiB. By default there is no limit.
-            gpu_limit: The GPUs that all namespaces together may use. By default there is no limit.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the workspace.
+            annotations: The annotations of the workspace. The `description` annotation holds its description.
+            labels: The labels of the workspace. The Palette console shows them as tags.
+            clusters: The clusters in the workspace.
+            namespaces: The namespaces in the workspace.
+            rbacs: The Kubernetes role bindings.
+            backup_policy: The schedule and content of the workspace's backups.
+            cpu_cores: Maximum number of CPU cores for all namespaces combined. Default: no limit.
+            memory_mib: Maximum memory for all namespaces combined, in MiB. Default: no limit.
+            gpu_limit: Maximum number of GPUs for all namespaces combined. Default: no limit.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("Workspaces.create", {
             "annotations": annotations,
@@ -565,18 +569,18 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's clusters, namespaces and limits.
+        """Replaces a workspace's clusters, namespaces and quotas.
 
-        Mirrors `PUT /v1/workspaces/{uid}/clusterNamespaces`.
+        Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
 
         Args:
-            clusters: The clusters; none removes all.
-            namespaces: The namespaces; none removes all.
-            cpu_cores: The CPU cores that all namespaces together may use. By default there is no limit.
-            memory_mib: The memory that all namespaces together may use, in MiB. By default there is no limit.
-            gpu_limit: The GPUs that all namespaces together may use. By default there is no limit.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            clusters: The complete list of clusters. An empty list removes all clusters from the workspace.
+            namespaces: The complete list of namespaces. An empty list removes all namespaces from the workspace.
+            cpu_cores: Maximum number of CPU cores for all namespaces combined. Default: no limit.
+            memory_mib: Maximum memory for all namespaces combined, in MiB. Default: no limit.
+            gpu_limit: Maximum number of GPUs for all namespaces combined. Default: no limit.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -604,14 +608,14 @@ class Workspaces(Calls):
     ) -> None:
         """Replaces a workspace's name, labels and annotations.
 
-        Mirrors `PUT /v1/workspaces/{uid}/meta`.
+        Calls `PUT /v1/workspaces/{uid}/meta`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the resource.
+            annotations: The annotations of the resource. The `description` annotation holds its description.
+            labels: The labels of the resource. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -631,12 +635,12 @@ class Workspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a workspace. Its namespaces stay on the clusters.
+        """Deletes a workspace. Its namespaces are kept on the clusters.
 
-        Mirrors `DELETE /v1/workspaces/{uid}`.
+        Calls `DELETE /v1/workspaces/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -653,15 +657,15 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds role bindings to all clusters of a workspace and returns their uid.
+        """Adds role bindings to all clusters of a workspace and returns their UID.
 
-        Mirrors `POST /v1/workspaces/{uid}/clusterRbacs`.
+        Calls `POST /v1/workspaces/{uid}/clusterRbacs`.
 
         Args:
-            name: The name.
-            bindings: The bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the set of role bindings.
+            bindings: The role bindings in the set.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -684,15 +688,15 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces role bindings.
+        """Replaces a set of role bindings in a workspace.
 
-        Mirrors `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+        Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 
         Args:
-            name: The name.
-            bindings: The bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the set of role bindings.
+            bindings: The role bindings in the set.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -713,12 +717,12 @@ class Workspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes role bindings.
+        """Deletes a set of role bindings from a workspace.
 
-        Mirrors `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+        Calls `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -727,7 +731,7 @@ class Workspaces(Calls):
 
 
 class AsyncWorkspaces(Calls):
-    """Workspaces of a project."""
+    """Manages the workspaces of a project."""
 
     __slots__ = ()
 
@@ -738,10 +742,10 @@ class AsyncWorkspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.WorkspaceBackups | None:
-        """The backups of a workspace, and when they are made by themselves; nothing if there never was one.
+        """Gets a workspace's backup schedule and backups. Returns `None` if the workspace has never had a backup.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Workspaces.backups", {"uid": uid}, timeout)
 
@@ -756,14 +760,14 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Says when backups of a workspace are made by themselves, and what they hold.
+        """Sets the schedule and content of a workspace's backups.
 
         Args:
-            backup: When, and what the backups hold.
-            clusters: The clusters' uids.
-            all_clusters: Whether all clusters of the workspace are meant. By default they are if none is named.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            backup: The schedule and content of the backups.
+            clusters: The UIDs of the clusters to back up.
+            all_clusters: Whether to back up all clusters in the workspace. Default: true if `clusters` is empty.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         await self._client.invoke("Workspaces.set_backup_policy", {
             "uid": uid,
@@ -775,24 +779,24 @@ class AsyncWorkspaces(Calls):
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[WorkspaceSummary]:
-        """All of them.
+        """Lists all workspaces.
 
-        Mirrors `GET /v1/dashboard/workspaces`.
+        Calls `GET /v1/dashboard/workspaces`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Workspaces.list", {}, timeout)
 
     @checked
     async def find(self, name: str, *, timeout: float | timedelta | None = None) -> Workspace:
-        """The one with exactly this name.
+        """Finds a workspace by exact name.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is none that this key may see.
+            `NotFoundError` if your API key cannot see a workspace with this name.
         """
         return await self._client.invoke("Workspaces.find", {"name": name}, timeout)
 
@@ -803,12 +807,12 @@ class AsyncWorkspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> Workspace:
-        """One workspace.
+        """Gets a workspace.
 
-        Mirrors `GET /v1/workspaces/{uid}`.
+        Calls `GET /v1/workspaces/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -832,23 +836,23 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Creates a workspace and returns its uid.
+        """Creates a workspace and returns its UID.
 
-        Mirrors `POST /v1/workspaces`.
+        Calls `POST /v1/workspaces`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            clusters: The clusters.
-            namespaces: The namespaces.
-            rbacs: The role bindings.
-            backup_policy: When backups are made by themselves, and what they hold.
-            cpu_cores: The CPU cores that all namespaces together may use. By default there is no limit.
-            memory_mib: The memory that all namespaces together may use, in MiB. By default there is no limit.
-            gpu_limit: The GPUs that all namespaces together may use. By default there is no limit.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the workspace.
+            annotations: The annotations of the workspace. The `description` annotation holds its description.
+            labels: The labels of the workspace. The Palette console shows them as tags.
+            clusters: The clusters in the workspace.
+            namespaces: The namespaces in the workspace.
+            rbacs: The Kubernetes role bindings.
+            backup_policy: The schedule and content of the workspace's backups.
+            cpu_cores: Maximum number of CPU cores for all namespaces combined. Default: no limit.
+            memory_mib: Maximum memory for all namespaces combined, in MiB. Default: no limit.
+            gpu_limit: Maximum number of GPUs for all namespaces combined. Default: no limit.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("Workspaces.create", {
             "annotations": annotations,
@@ -877,18 +881,18 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's clusters, namespaces and limits.
+        """Replaces a workspace's clusters, namespaces and quotas.
 
-        Mirrors `PUT /v1/workspaces/{uid}/clusterNamespaces`.
+        Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
 
         Args:
-            clusters: The clusters; none removes all.
-            namespaces: The namespaces; none removes all.
-            cpu_cores: The CPU cores that all namespaces together may use. By default there is no limit.
-            memory_mib: The memory that all namespaces together may use, in MiB. By default there is no limit.
-            gpu_limit: The GPUs that all namespaces together may use. By default there is no limit.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            clusters: The complete list of clusters. An empty list removes all clusters from the workspace.
+            namespaces: The complete list of namespaces. An empty list removes all namespaces from the workspace.
+            cpu_cores: Maximum number of CPU cores for all namespaces combined. Default: no limit.
+            memory_mib: Maximum memory for all namespaces combined, in MiB. Default: no limit.
+            gpu_limit: Maximum number of GPUs for all namespaces combined. Default: no limit.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -916,14 +920,14 @@ class AsyncWorkspaces(Calls):
     ) -> None:
         """Replaces a workspace's name, labels and annotations.
 
-        Mirrors `PUT /v1/workspaces/{uid}/meta`.
+        Calls `PUT /v1/workspaces/{uid}/meta`.
 
         Args:
-            name: The name.
-            annotations: Annotations, among them `description`.
-            labels: Labels; the console shows them as tags.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the resource.
+            annotations: The annotations of the resource. The `description` annotation holds its description.
+            labels: The labels of the resource. The Palette console shows them as tags.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -943,12 +947,12 @@ class AsyncWorkspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes a workspace. Its namespaces stay on the clusters.
+        """Deletes a workspace. Its namespaces are kept on the clusters.
 
-        Mirrors `DELETE /v1/workspaces/{uid}`.
+        Calls `DELETE /v1/workspaces/{uid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -965,15 +969,15 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds role bindings to all clusters of a workspace and returns their uid.
+        """Adds role bindings to all clusters of a workspace and returns their UID.
 
-        Mirrors `POST /v1/workspaces/{uid}/clusterRbacs`.
+        Calls `POST /v1/workspaces/{uid}/clusterRbacs`.
 
         Args:
-            name: The name.
-            bindings: The bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the set of role bindings.
+            bindings: The role bindings in the set.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -996,15 +1000,15 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces role bindings.
+        """Replaces a set of role bindings in a workspace.
 
-        Mirrors `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+        Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 
         Args:
-            name: The name.
-            bindings: The bindings.
-            extra: What this version has no argument for, by its name in the request.
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            name: The name of the set of role bindings.
+            bindings: The role bindings in the set.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.
@@ -1025,12 +1029,12 @@ class AsyncWorkspaces(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Deletes role bindings.
+        """Deletes a set of role bindings from a workspace.
 
-        Mirrors `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+        Calls `DELETE /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 
         Args:
-            timeout: The longest time for each attempt, in seconds, instead of the client's.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `NotFoundError` if there is no such workspace.

@@ -12,28 +12,28 @@ from .._typing import NotRequired, TypedDict
 
 
 class WorkspaceBackupConfig(Model):
-    """Which clusters of a workspace are backed up, and how. Mirrors `v1WorkspaceBackupConfig`."""
+    """The backup settings of a workspace and the clusters that they apply to. Mirrors `v1WorkspaceBackupConfig`."""
 
     __slots__ = ()
 
     @property
     def backup(self) -> palette.BackupConfig | None:
-        """When, and what the backups hold."""
+        """The schedule and content of the backups."""
         return self._get("backup")
 
     @property
     def cluster_uids(self) -> list[str]:
-        """The clusters' uids."""
+        """The UIDs of the clusters to back up."""
         return self._get("cluster_uids")
 
     @property
     def include_all_clusters(self) -> bool:
-        """Whether all clusters are meant."""
+        """Whether to back up all clusters in the workspace."""
         return self._get("include_all_clusters")
 
 
 class WorkspaceBackupContent(Model):
-    """What a backup of a workspace holds. Mirrors `v1WorkspaceBackupStatusConfig`."""
+    """The content and retention of a workspace backup. Mirrors `v1WorkspaceBackupStatusConfig`."""
 
     __slots__ = ()
 
@@ -44,66 +44,68 @@ class WorkspaceBackupContent(Model):
 
     @property
     def keep_hours(self) -> float:
-        """How long it is kept, in hours."""
+        """The retention period of the backup, in hours."""
         return self._get("keep_hours")
 
     @property
     def include_all_disks(self) -> bool:
-        """Whether disks are included."""
+        """Whether the backup includes persistent volumes."""
         return self._get("include_all_disks")
 
     @property
     def include_cluster_resource_mode(self) -> palette.ClusterResourceMode | None:
-        """Which cluster-wide resources are included."""
+        """Which cluster-scoped resources the backup includes."""
         return self._get("include_cluster_resource_mode")
 
     @property
     def include_cluster_resources(self) -> bool:
-        """Whether cluster-wide resources are included; older versions say so."""
+        """Whether the backup includes cluster-scoped resources. Older Palette versions use this instead of
+        `include_cluster_resource_mode`.
+        """
         return self._get("include_cluster_resources")
 
     @property
     def namespaces(self) -> list[str]:
-        """The namespaces."""
+        """The namespaces that the backup includes."""
         return self._get("namespaces")
 
 
 class WorkspaceBackupPolicy(TypedDict):
-    """When and what to back up of a workspace. Mirrors `v1WorkspaceBackupConfigEntity`."""
+    """The schedule, content and clusters of a workspace's backups. Mirrors `v1WorkspaceBackupConfigEntity`."""
 
     backup: palette.BackupPolicy | Mapping[str, Any]
-    """When, and what the backups hold."""
+    """The schedule and content of the backups."""
     clusters: NotRequired[str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster | Sequence[str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster]]
-    """The clusters' uids."""
+    """The UIDs of the clusters to back up."""
     all_clusters: NotRequired[bool]
-    """Whether all clusters of the workspace are meant. By default they are if none is named."""
+    """Whether to back up all clusters in the workspace. Default: true if `clusters` is empty."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class WorkspaceBackupRequest(Model):
-    """A request for backups of a workspace. Mirrors `v1WorkspaceBackupStatusMeta`."""
+    """A request to back up a workspace. Mirrors `v1WorkspaceBackupStatusMeta`."""
 
     __slots__ = ()
 
     @property
     def actor(self) -> palette.Actor | None:
-        """Who asked for it."""
+        """The user or system component that made the request."""
         return self._get("actor")
 
     @property
     def uid(self) -> str:
-        """The uid."""
+        """The UID of the workspace backup request."""
         return self._get("uid")
 
     @property
     def result(self) -> WorkspaceBackupResult | None:
-        """What came of it."""
+        """The result of the backup request."""
         return self._get("result")
 
 
 class WorkspaceBackupResult(Model):
-    """What came of a request for backups of a workspace. Mirrors `v1WorkspaceClusterBackupConfig`."""
+    """The result of a request to back up a workspace. Mirrors `v1WorkspaceClusterBackupConfig`."""
 
     __slots__ = ()
 
@@ -114,12 +116,12 @@ class WorkspaceBackupResult(Model):
 
     @property
     def status(self) -> WorkspaceBackupState | None:
-        """Where it is."""
+        """The current status of the backup."""
         return self._get("status")
 
     @property
     def time(self) -> datetime | None:
-        """When it was made."""
+        """When the backup was taken."""
         return self._get("time")
 
     @property
@@ -129,49 +131,49 @@ class WorkspaceBackupResult(Model):
 
     @property
     def content(self) -> WorkspaceBackupContent | None:
-        """What it holds."""
+        """What the backup includes."""
         return self._get("content")
 
     @property
     def request_time(self) -> datetime | None:
-        """When it was asked for."""
+        """When the backup was requested."""
         return self._get("request_time")
 
 
 class WorkspaceBackupState(Model):
-    """Where a backup of a workspace is. Mirrors `v1WorkspaceBackupState`."""
+    """The state of a workspace backup. Mirrors `v1WorkspaceBackupState`."""
 
     __slots__ = ()
 
     @property
     def delete_state(self) -> str:
-        """Where its deletion is; a free word."""
+        """The state of the backup's deletion, as a free-form string from Palette."""
         return self._get("delete_state")
 
     @property
     def state(self) -> str:
-        """Where it is; a free word."""
+        """The state of the backup, as a free-form string from Palette."""
         return self._get("state")
 
 
 class WorkspaceBackups(Model):
-    """The backups of a workspace. Mirrors `v1WorkspaceBackup`."""
+    """The backup schedule and backup history of a workspace. Mirrors `v1WorkspaceBackup`."""
 
     __slots__ = ()
 
     @property
     def metadata(self) -> palette.Metadata:
-        """Name and uid."""
+        """The backup configuration's metadata, including its name and UID."""
         return self._get("metadata")
 
     @property
     def spec(self) -> WorkspaceBackupsSpec:
-        """When backups are made by themselves."""
+        """The backup schedule."""
         return self._get("spec")
 
     @property
     def status(self) -> WorkspaceBackupsStatus:
-        """The backups that there are."""
+        """The existing backups."""
         return self._get("status")
 
     @other_name
@@ -186,29 +188,29 @@ class WorkspaceBackups(Model):
 
 
 class WorkspaceBackupsSpec(Model):
-    """When backups of a workspace are made by themselves. Mirrors `v1WorkspaceBackupSpec`."""
+    """The backup schedule of a workspace. Mirrors `v1WorkspaceBackupSpec`."""
 
     __slots__ = ()
 
     @property
     def config(self) -> WorkspaceBackupConfig | None:
-        """When, and what they hold."""
+        """The schedule, content and clusters of the backups."""
         return self._get("config")
 
     @property
     def workspace_uid(self) -> str:
-        """The workspace's uid."""
+        """The UID of the workspace."""
         return self._get("workspace_uid")
 
 
 class WorkspaceBackupsStatus(Model):
-    """The backups of a workspace that there are. Mirrors `v1WorkspaceBackupStatus`."""
+    """The backup history of a workspace. Mirrors `v1WorkspaceBackupStatus`."""
 
     __slots__ = ()
 
     @property
     def requests(self) -> list[WorkspaceBackupRequest]:
-        """Each request for backups."""
+        """The backup requests and their results."""
         return self._get("requests")
 
 
@@ -219,12 +221,12 @@ class WorkspaceClusterBackup(Model):
 
     @property
     def backup(self) -> palette.Backup | None:
-        """The backup."""
+        """The cluster's backup."""
         return self._get("backup")
 
     @property
     def backup_uid(self) -> str:
-        """The backup's uid."""
+        """The UID of the backup."""
         return self._get("backup_uid")
 
     @property
@@ -234,5 +236,5 @@ class WorkspaceClusterBackup(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The cluster's uid."""
+        """The UID of the cluster."""
         return self._get("cluster_uid")

@@ -11,7 +11,7 @@ from .._typing import NotRequired, TypedDict
 
 
 class ProjectWorkspaceRoles(Model):
-    """The workspaces of a project with somebody's roles. Mirrors `v1ProjectsWorkspaces`."""
+    """The workspace roles of a user or team in one project. Mirrors `v1ProjectsWorkspaces`."""
 
     __slots__ = ()
 
@@ -22,34 +22,34 @@ class ProjectWorkspaceRoles(Model):
 
     @property
     def uid(self) -> str:
-        """The project's uid."""
+        """The UID of the project."""
         return self._get("uid")
 
     @property
     def workspaces(self) -> list[WorkspaceRoles]:
-        """The workspaces."""
+        """The workspaces in the project, with the roles in each."""
         return self._get("workspaces")
 
 
 class RolesInWorkspace(TypedDict):
-    """The roles that somebody is to have in a workspace. Mirrors `v1WorkspaceRolesPatch`."""
+    """The desired roles of a user or team in one workspace. Mirrors `v1WorkspaceRolesPatch`."""
 
     uid: str | palette.Workspace | WorkspaceRoles | palette.WorkspaceSummary
-    """The workspace's uid."""
+    """The UID of the workspace."""
     roles: NotRequired[str | Sequence[str]]
-    """The roles' uids."""
+    """The UIDs of the roles."""
     extra: NotRequired[Mapping[str, Any]]
-    """What this version has no field for, by its place in the request."""
+    """Additional request values that this version has no field for, keyed by their path in the request."""
 
 
 class WorkspaceRoles(Model):
-    """The roles that somebody has in a workspace. Mirrors `v1WorkspacesRoles`."""
+    """The roles of a user or team in one workspace. Mirrors `v1WorkspacesRoles`."""
 
     __slots__ = ()
 
     @property
     def inherited_roles(self) -> list[palette.Reference]:
-        """The roles that come from teams."""
+        """The roles that are inherited from teams."""
         return self._get("inherited_roles")
 
     @property
@@ -59,10 +59,10 @@ class WorkspaceRoles(Model):
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The roles."""
+        """The assigned roles."""
         return self._get("roles")
 
     @property
     def uid(self) -> str:
-        """The workspace's uid."""
+        """The UID of the workspace."""
         return self._get("uid")
