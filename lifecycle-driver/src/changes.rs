@@ -86,7 +86,7 @@ impl fmt::Display for Change {
                 from, to, packs, ..
             } => write_escaped!(f, "profile {from} → {to}: {}", packs.join(", "))?,
             Self::Pool { pool, fields, .. } => {
-                write_escaped!(f, "pool {pool}: {}", fields.join(", "))?
+                write_escaped!(f, "pool {pool}: {}", fields.join(", "))?;
             }
             Self::Settings { fields, .. } => write_escaped!(f, "{}", fields.join(", "))?,
             Self::NewPool { pool, size } => return write_escaped!(f, "new pool {pool} of {size}"),

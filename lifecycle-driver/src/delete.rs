@@ -64,7 +64,7 @@ impl fmt::Display for DeletionPreview {
             (false, _) => write_escaped!(f, "{name} cannot be deleted now")?,
             (true, []) => write_escaped!(f, "{name} will be deleted; it has no machines")?,
             (true, [machine]) => {
-                write_escaped!(f, "{name} will be deleted, and MAAS gets {machine} back")?
+                write_escaped!(f, "{name} will be deleted, and MAAS gets {machine} back")?;
             }
             (true, all) => {
                 let count = all.len();

@@ -51,7 +51,7 @@ fn wrap(text: &str, first_indent: &str, indent: &str) -> String {
             || word.trim_end_matches(['.', ')']).parse::<u32>().is_ok();
         match words.last_mut() {
             Some(last) if is_marker || last.matches('`').count() % 2 == 1 => {
-                *last += &format!(" {word}")
+                *last += &format!(" {word}");
             }
             _ => words.push(word.to_owned()),
         }
@@ -60,7 +60,7 @@ fn wrap(text: &str, first_indent: &str, indent: &str) -> String {
     for word in words {
         match lines.last_mut() {
             Some(line) if line.chars().count() + word.chars().count() < WIDTH => {
-                *line += &format!(" {word}")
+                *line += &format!(" {word}");
             }
             Some(_) => lines.push(format!("{indent}{word}")),
             None => lines.push(format!("{first_indent}{word}")),

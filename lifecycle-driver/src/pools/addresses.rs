@@ -35,10 +35,9 @@ async fn annotate(
 
 /// The addresses that the installed system uses, including those that are reserved for it.
 pub(super) fn all(machine: &Machine) -> Vec<String> {
-    let mut addresses = machine.ip_addresses.clone();
     let reserved = annotated(machine, RESERVED_ADDRESSES).into_iter();
-    addresses.extend(reserved.map(str::to_owned));
-    addresses
+    let assigned = machine.ip_addresses.iter().cloned();
+    reserved.map(str::to_owned).chain(assigned).collect()
 }
 
 /// Records the automatic addresses before a test starts, so that any process can detect their loss.

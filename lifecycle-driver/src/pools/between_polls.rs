@@ -9,7 +9,7 @@ use sdk_transport::Error;
 use super::gate::Unagreed;
 use super::hooks::HookRuns;
 use super::kubernetes::HeldUp;
-use super::losses::{Change, Losses};
+use super::losses::Losses;
 use super::marks::{BY, DOCUMENT};
 use super::program::{OwnProgram, Program};
 use super::repair::Repairs;
@@ -74,8 +74,8 @@ pub(super) struct BetweenPolls {
     pub(super) met: BTreeSet<String>,
     /// What would be needed beyond what somebody has agreed to.
     pub(super) unagreed: Unagreed,
-    /// The change whose plan has passed the check against `max_lost`.
-    pub(super) within_limit: Option<Change>,
+    /// The fingerprint of the document whose plan has passed the check against `max_lost`.
+    pub(super) within_limit: Option<String>,
     /// The machines that the current change has lost.
     pub(super) losses: Losses,
     /// Whether the caller has owned a member at any poll. Other users' machines cannot block the operation after that.

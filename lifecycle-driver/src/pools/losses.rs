@@ -18,13 +18,13 @@ use crate::look::count;
 
 /// A desired state. The limit counts per change, and scaling a pool is a change too.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Change {
+struct Change {
     document: String,
     sizes: BTreeMap<String, u32>,
 }
 
 impl Change {
-    pub(super) fn of(goal: &PoolsGoal) -> Self {
+    fn of(goal: &PoolsGoal) -> Self {
         let pools = goal.spec.pools();
         Self {
             document: goal.fingerprint.clone(),
@@ -106,7 +106,12 @@ impl Losses {
         let limit = bounds.loss_limit(of_document.filter(|_| !self.ignores_document_limit));
         self.refusal = limit.filter(|_| pending.count > 0).and_then(|limit| {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
-            let in_use = count(self.baseline.iter()).max(lost);
+            // A change that created the pools began without any machine.
+            let in_use = match count(self.baseline.iter()) {
+                0 => count(members.iter().filter(|member| member.is_in_use)),
+                baseline => baseline,
+            };
+            let in_use = in_use.max(lost);
             let consequence = "no further machine is released for this change";
             limit.check(&seen.name, lost, in_use, consequence).err()
         });

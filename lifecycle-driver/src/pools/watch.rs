@@ -13,7 +13,6 @@ use super::file::PoolsFile;
 use super::first_boot;
 use super::goal::PoolsGoal;
 use super::left_alone::left_alone;
-use super::losses::Change;
 use super::news::{FULL_POLL, changed_since};
 use super::others::not_mentioned;
 use super::repair::Repairs;
@@ -152,16 +151,16 @@ impl Keeping<'_> {
         }
         let goal = PoolsGoal::described(file)?;
         if !self.kept.repairs.is_alone {
-            self.check_losses(file, Change::of(&goal)).await?;
+            self.check_losses(file, goal.fingerprint.clone()).await?;
         }
         Ok(goal)
     }
 
-    /// Rejects a new change as a whole if its plan exceeds `max_lost`. A change that cannot be planned yet is limited by
+    /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned yet, are limited by
     /// [`Losses`](super::losses::Losses) alone.
-    async fn check_losses(&mut self, file: &PoolsFile, change: Change) -> Result<(), Error> {
+    async fn check_losses(&mut self, file: &PoolsFile, fingerprint: String) -> Result<(), Error> {
         let (bounds, of_document) = (&self.driver.bounds, file.document.max_lost);
-        let is_checked = self.kept.within_limit.as_ref() == Some(&change);
+        let is_checked = self.kept.within_limit.as_ref() == Some(&fingerprint);
         if is_checked || bounds.loss_limit(of_document).is_none() {
             return Ok(());
         }
@@ -169,7 +168,7 @@ impl Keeping<'_> {
         if let Some(needed) = &preview.agreement {
             bounds.check(needed, preview.in_use, of_document)?;
         }
-        self.kept.within_limit = Some(change);
+        self.kept.within_limit = Some(fingerprint);
         Ok(())
     }
 

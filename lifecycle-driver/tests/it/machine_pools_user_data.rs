@@ -21,6 +21,9 @@ async fn unusable_user_data_releases_no_machine() {
         ("---\n#cloud-config\na: 1\n", "misplaced"),
         ("# Web servers\n#cloud-config\na: 1\n", "misplaced"),
         ("--- #cloud-config\na: 1\n", "misplaced"),
+        ("---\n#cloud-config # web\na: 1\n", "misplaced"),
+        ("---\n#cloud-config\na: 'MIME-Version: 1'\n", "misplaced"),
+        ("## template: jinja\n# Web\n#cloud-config\n", "misplaced"),
         ("# cloud-config\na: 1\n", "misplaced"),
         ("## template: jinja\n---\n#cloud-config\n", "misplaced"),
     ] {
@@ -36,6 +39,7 @@ async fn other_formats_are_allowed() {
     let it = Fixture::start().await;
     for text in [
         "{\"ignition\":\n{\"version\": \"3.4.0\"}}\n",
+        "version: v1alpha1\nfile: |\n  #cloud-config\n",
         "version: v1alpha1\nmachine: {type: worker}\n",
         "#!/bin/sh\ncat > seed <<END\n#cloud-config\nEND\n",
     ] {

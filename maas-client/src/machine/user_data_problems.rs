@@ -112,9 +112,14 @@ fn fault(data: &[u8]) -> Option<&'static str> {
     if let Some((_, template)) = beginning
         .strip_prefix("## template: jinja")
         .and_then(|rest| rest.split_once('\n'))
-        && template.trim_start().starts_with("---")
+        && !template.trim_start().starts_with("#cloud-config")
+        && !template.trim_start().starts_with("#!")
+        && !template.trim_start().starts_with('{')
         && has_cloud_config_line(template)
     {
+        return Some(MISPLACED_HEADER);
+    }
+    if beginning.starts_with("---") && has_cloud_config_line(beginning) {
         return Some(MISPLACED_HEADER);
     }
     let is_text = beginning.starts_with('#') && !beginning.starts_with("#ps1");
@@ -242,10 +247,13 @@ fn doubt(data: &[u8]) -> Option<&'static str> {
 
 /// Whether any line is the `#cloud-config` header, including the misspellings `# cloud-config` and `--- #cloud-config`.
 fn has_cloud_config_line(text: &str) -> bool {
+    // An indented line is part of a value, such as a file that is embedded in another format.
     text.lines().any(|line| {
-        let line = line.trim_start_matches(['\u{feff}', '-', ' ', '\t']);
-        let word = line.strip_prefix('#').map(str::trim);
-        word.is_some_and(|word| word.eq_ignore_ascii_case("cloud-config"))
+        let line = line.trim_start_matches('\u{feff}');
+        let line = line.strip_prefix("---").map_or(line, str::trim_start);
+        let word = line.strip_prefix('#').and_then(|it| it.split('#').next());
+        let word = word.map(|word| word.trim().to_ascii_lowercase());
+        word.is_some_and(|word| ["cloud-config", "cloud-config-archive"].contains(&&*word))
     })
 }
 

@@ -139,7 +139,10 @@ impl Workers {
         let others = others.into_iter().map(|node| (None, node));
         let left_over = free.chain(others).filter_map(|(system_id, node)| {
             let owner = marks::owner(&node.metadata.annotations)?;
-            let is_ours = owner.cluster == seen.name;
+            let annotation = node.metadata.annotations.get(marks::NODE);
+            let mut foreign = seen.foreign.machines();
+            let is_ours = owner.cluster == seen.name
+                && !foreign.any(|it| it.workload_annotations.get(marks::NODE) == annotation);
             // One that reports runs on a machine that somebody else has by now.
             let is_over = system_id.is_some() || !node.is_ready().is_true();
             let mut shown = Node::new(&owner.cluster, owner.pool?, owner.node?);

@@ -26,7 +26,8 @@ impl Turn<'_> {
         }
         // A Deployed machine keeps its addresses when it powers off. A repair needs the status Failed testing to choose its next step.
         if self.service.job.repair.is_none() {
-            self.driver.gate().override_failed_testing(&machine).await?;
+            // If this fails, the addresses are reserved below.
+            drop(self.driver.gate().override_failed_testing(&machine).await);
         }
         self.wait_for_test_system().await?;
         let machine = self.machine().get().await?;

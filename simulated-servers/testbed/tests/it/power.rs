@@ -69,8 +69,8 @@ async fn a_system_is_shut_down_from_inside() {
     let body = json!({"on": false}).to_string();
     let answer = change.body(body).send().await.unwrap();
     assert_eq!(answer.status().as_u16(), 204);
-    let power = maas.get(&format!("machines/{id}/?op=query_power_state"));
-    assert_eq!(power.await["state"], "off");
+    let query = format!("machines/{id}/?op=query_power_state");
+    assert_eq!(maas.get(&query).await["state"], "off");
     let history = http().get(format!("{control}/history")).send().await;
     let history: serde_json::Value = history.unwrap().json().await.unwrap();
     let mut history = history.as_array().unwrap().iter();
