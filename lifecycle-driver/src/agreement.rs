@@ -12,14 +12,11 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use crate::look::count;
-use crate::loss_limit::LossLimit;
+use crate::loss_limit::{LossLimit, PoolNow};
 use crate::{NodeSeen, Problem, ResourceKind};
 
 /// The code of the error with which an operation ends that would need more than was agreed to.
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
-
-/// The code of the error of an operation that would cost more machines than it may.
-pub const TOO_MANY_LOST: &str = "TOO_MANY_LOST";
 
 const VERSION: u32 = 1;
 
@@ -373,7 +370,7 @@ impl Bounds {
     /// Whether an operation that would do this may begin. `in_use` machines are there; the document has a limit of its own.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`]; those of [`Agreement::check`].
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`](crate::TOO_MANY_LOST); those of [`Agreement::check`].
     pub(crate) fn check(
         &self,
         needed: &Agreement,
@@ -415,16 +412,6 @@ impl Bounds {
         let of_call = self.max_lost.map(LossLimit::Call);
         of_call.or(of_document.map(LossLimit::Document))
     }
-}
-
-/// A pool of a cluster after something was asked for: nodes come then that nobody could name before.
-pub(crate) struct PoolNow {
-    pub(crate) name: String,
-    /// How many nodes it was asked to have, whoever asked.
-    pub(crate) size: u32,
-    pub(crate) wanted: u32,
-    /// Whether what is left to do replaces its nodes.
-    pub(crate) is_replaced: bool,
 }
 
 impl PoolNow {

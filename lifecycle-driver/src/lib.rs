@@ -81,7 +81,7 @@ mod written;
 
 #[cfg(feature = "cluster-api-and-pools")]
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
-pub use agreement::{Agreement, Lost, PLAN_CHANGED, Place, Purpose, TOO_MANY_LOST};
+pub use agreement::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
 pub use apply::{APPROVAL_NEEDED, AppliedCluster, ApplyOptions};
 pub use changes::Change;
 pub use compare::{Comparison, Figures};
@@ -94,6 +94,7 @@ pub use event::{Event, EventKind};
 pub use facts::guests::VM_HOST_IN_USE;
 pub use holder::Holder;
 pub use look::{ConditionSeen, Look, MachineSeen, NodeSeen};
+pub use loss_limit::TOO_MANY_LOST;
 pub use maintenance::IN_MAINTENANCE;
 pub use operation::{Left, Operation};
 pub use palette::gateway;

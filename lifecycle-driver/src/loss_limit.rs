@@ -5,7 +5,18 @@ use std::collections::BTreeMap;
 use lifecycle_core::Pct;
 use sdk_transport::Error;
 
-use crate::agreement::{PoolNow, TOO_MANY_LOST};
+/// The code of the error for a change that exceeds `max_lost`.
+pub const TOO_MANY_LOST: &str = "TOO_MANY_LOST";
+
+/// A pool of a cluster after something was asked for: nodes come then that nobody could name before.
+pub(crate) struct PoolNow {
+    pub(crate) name: String,
+    /// How many nodes it was asked to have, whoever asked.
+    pub(crate) size: u32,
+    pub(crate) wanted: u32,
+    /// Whether what is left to do replaces its nodes.
+    pub(crate) is_replaced: bool,
+}
 
 /// A limit, with where it was set.
 #[derive(Clone, Copy, Debug)]

@@ -7,7 +7,8 @@ use super::ClusterApiDriver;
 use super::object::Object;
 use super::observed::{Observed, pool_of};
 use super::stages::Work;
-use crate::agreement::{Agreement, Place, PoolNow};
+use crate::agreement::{Agreement, Place};
+use crate::loss_limit::PoolNow;
 use crate::tolerated::tolerate;
 use crate::{NodeSeen, ResourceKind};
 

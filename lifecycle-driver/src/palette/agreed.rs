@@ -6,8 +6,9 @@ use lifecycle_core::spec::ClusterDocument;
 
 use super::Driver;
 use super::planned_update::PlannedUpdate;
-use crate::agreement::{Agreement, Place, PoolNow, Purpose, address};
+use crate::agreement::{Agreement, Place, Purpose, address};
 use crate::look::Look;
+use crate::loss_limit::PoolNow;
 use crate::{Lost, Resource, ResourceKind};
 
 impl PlannedUpdate {

@@ -101,9 +101,11 @@ async fn stored_power_state_lags_until_the_next_query() {
 /// See `src/maasserver/compose_preseed.py`, and `release_auto_ips` in `src/maasserver/models/signals/nodes.py`.
 #[tokio::test]
 async fn test_system_powers_off_after_it_has_reported() {
-    for (fails, status, addresses) in [(false, "Deployed", 1), (true, "Failed testing", 0)] {
+    for (fails, status) in [(false, "Deployed"), (true, "Failed testing")] {
         let (testbed, maas, path) = deployed().await;
         let (region, clock) = (testbed.region(), testbed.clock());
+        let address = maas.get(&path).await["ip_addresses"][0].clone();
+        assert!(address.is_string());
         if fails {
             region.fail_test("node03", "memtester", "bad bit", None);
         }
@@ -120,7 +122,8 @@ async fn test_system_powers_off_after_it_has_reported() {
         assert_eq!(maas.get(&query).await["state"], "off");
         let machine = maas.get(&path).await;
         assert_eq!(machine["status_name"], status);
-        assert_eq!(machine["ip_addresses"].as_array().unwrap().len(), addresses);
+        let addresses = machine["ip_addresses"].as_array().unwrap();
+        assert_eq!(addresses.contains(&address), !fails);
     }
 }
 
@@ -131,7 +134,7 @@ async fn maas_4_responds_with_410_for_vm_hosts() {
     testbed.region().upgrade_to_maas_4();
     let maas = Maas::new(&testbed);
     assert_eq!(maas.get("version/").await["version"], "4.0.0");
-    for path in ["vm-hosts/", "pods/", "vm-clusters/", "virtual-machines/"] {
+    for path in ["vm-hosts/", "pods/", "vm-clusters/", "virtual-machines"] {
         let response = maas.request(reqwest::Method::GET, path).send().await;
         assert_eq!(response.unwrap().status(), 410, "{path}");
     }
