@@ -33,11 +33,11 @@ class Client:
 
     @staticmethod
     def maas(
-        server: tuple[str | None, str | None] | None, settings: dict[str, Any], clock: TestbedClock | None, awaited: bool
+        server: tuple[str | None, str | Secret[str] | None] | None, settings: dict[str, Any], clock: TestbedClock | None, awaited: bool
     ) -> Client: ...
     @staticmethod
     def palette(
-        server: tuple[str | None, str | None] | None,
+        server: tuple[str | None, str | Secret[str] | None] | None,
         settings: dict[str, Any],
         clock: TestbedClock | None,
         awaited: bool,

@@ -25,7 +25,7 @@ pub(crate) fn read(state: &State, _call: &Call) -> Answer {
 
 /// Rejects what MAAS removes after 3.8 (`api/gone.py` and `api/machines.py` on its main branch). `path` is relative to the API root.
 pub(crate) fn check_removed(state: &State, call: &Call, path: &str) -> Result<(), Reply> {
-    const REMOVED: [&str; 4] = ["pods/", "vm-hosts/", "vm-clusters/", "virtual-machines"];
+    const REMOVED: [&str; 3] = ["pods/", "vm-hosts/", "vm-clusters/"];
     if !state.is_maas_4 {
         return Ok(());
     }

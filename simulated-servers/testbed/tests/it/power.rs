@@ -134,7 +134,7 @@ async fn maas_4_responds_with_410_for_vm_hosts() {
     testbed.region().upgrade_to_maas_4();
     let maas = Maas::new(&testbed);
     assert_eq!(maas.get("version/").await["version"], "4.0.0");
-    for path in ["vm-hosts/", "pods/", "vm-clusters/", "virtual-machines"] {
+    for path in ["vm-hosts/", "pods/", "vm-clusters/"] {
         let response = maas.request(reqwest::Method::GET, path).send().await;
         assert_eq!(response.unwrap().status(), 410, "{path}");
     }
