@@ -268,6 +268,9 @@ async fn agree(
                 site.leave_project_out(preview);
                 let is_whole = session.output.format == Some(Format::Wide);
                 say_lines!("{}", words(preview, is_whole));
+                if let AnyPreview::PoolsPreview(preview) = preview {
+                    session.record_printed(&preview.warnings);
+                }
             }
             Err(error) => say_lines!("palette-maas: {error}"),
         }

@@ -69,6 +69,7 @@ pub(crate) async fn follow_into<T>(
         match (&bar, &event.kind) {
             (_, kind) if !session.is_verbose && is_detail(kind) => {}
             _ if is_json => output::say_event(&event),
+            (_, EventKind::Warning { problem }) if session.take_printed(problem) => {}
             (Some(bar), _) => show(bar, &event),
             // A log needs no line for each of a hundred steps.
             (None, EventKind::Progress { percent, .. }) if percent / 10 == tenths => {}

@@ -109,6 +109,7 @@ pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result
     }
     if !options.watch {
         say_lines!("{}", session.output.words(&preview).trim_end());
+        session.record_printed(&preview.warnings);
     }
     // What the document allows needs no further word.
     if !options.machines.is_empty() && !arguments.yes {

@@ -163,6 +163,7 @@ pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Resul
     let (mut preview, mut is_again) = (preview, false);
     loop {
         let text = session.output.words(&preview);
+        session.record_printed(&preview.warnings);
         let named = ["max_parallel", "shut_down", "allow_power_cut"];
         say_lines!("{}", of_call(text.trim_end(), &named));
         if !preview.feasible() {

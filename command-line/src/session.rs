@@ -1,9 +1,11 @@
 //! One run of the command: how it ends, and what an interrupted one leaves.
 
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
+use lifecycle_driver::Problem;
 use sdk_transport::Error;
 
 use crate::arguments::Common;
@@ -39,6 +41,8 @@ pub(crate) struct Session {
     pub(crate) is_verbose: bool,
     left: Mutex<Option<Left>>,
     metrics: OnceLock<Arc<Metrics>>,
+    /// The messages of the warnings that a plan has printed and that its run has not reported yet.
+    printed_warnings: Mutex<BTreeSet<String>>,
 }
 
 impl Session {
@@ -50,7 +54,26 @@ impl Session {
             is_verbose,
             left: Mutex::new(None),
             metrics: OnceLock::new(),
+            printed_warnings: Mutex::default(),
         }
+    }
+
+    /// Records the warnings of a plan that was just printed, so that its run does not repeat them.
+    pub(crate) fn record_printed(&self, warnings: &[Problem]) {
+        let mut printed = self
+            .printed_warnings
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        printed.extend(warnings.iter().map(|warning| warning.message.clone()));
+    }
+
+    /// Whether a plan has printed this warning. A later occurrence counts as new.
+    pub(crate) fn take_printed(&self, warning: &Problem) -> bool {
+        let mut printed = self
+            .printed_warnings
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        printed.remove(&warning.message)
     }
 
     /// Serves from now on what the command does.

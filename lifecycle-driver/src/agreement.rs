@@ -377,9 +377,23 @@ impl Bounds {
         in_use: u32,
         of_document: Option<Pct>,
     ) -> Result<(), Error> {
-        if let Some(agreed) = &self.agreed {
-            agreed.check(needed)?;
-        }
+        self.check_saved_plan(needed)?;
+        self.check_limit(needed, in_use, of_document)
+    }
+
+    /// The part of [`Bounds::check`] that concerns the saved plan.
+    pub(crate) fn check_saved_plan(&self, needed: &Agreement) -> Result<(), Error> {
+        let agreed = self.agreed.as_ref();
+        agreed.map_or(Ok(()), |agreed| agreed.check(needed))
+    }
+
+    /// The part of [`Bounds::check`] that concerns `max_lost`.
+    pub(crate) fn check_limit(
+        &self,
+        needed: &Agreement,
+        in_use: u32,
+        of_document: Option<Pct>,
+    ) -> Result<(), Error> {
         let excess = self.excess(needed, in_use, of_document, "nothing was changed");
         excess.map_or(Ok(()), Err)
     }

@@ -140,9 +140,10 @@ fn addresses(machine: &Machine) -> Vec<String> {
         .collect();
     ranked.sort();
     let mut addresses: Vec<String> = ranked.into_iter().map(|(_, address)| address).collect();
-    for address in &machine.ip_addresses {
-        if !addresses.contains(address) {
-            addresses.push(address.clone());
+    // An address that MAAS has released after a failed test has no link, so it cannot be ranked.
+    for address in pools::addresses_of(machine) {
+        if !addresses.contains(&address) {
+            addresses.push(address);
         }
     }
     addresses
@@ -151,6 +152,17 @@ fn addresses(machine: &Machine) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn reserved_address_is_used_after_maas_has_released_it() {
+        let annotations = json!({"palette-maas.reserved-addresses": "10.0.0.5"});
+        let machine =
+            json!({"system_id": "a", "hostname": "node01", "workload_annotations": annotations});
+        assert_eq!(
+            addresses(&serde_json::from_value(machine).unwrap()),
+            ["10.0.0.5"]
+        );
+    }
 
     #[test]
     fn the_address_that_people_reach_comes_first() {

@@ -48,3 +48,27 @@ async fn a_server_is_repaired_by_its_name() {
         "{err}"
     );
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn warning_of_the_plan_is_not_repeated_by_the_run() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let text =
+        "schema_version: 1\nname: lab\npools:\n  - {name: one, size: 1, image: ubuntu/jammy}\n";
+    std::fs::write(folder.path().join("pools.yaml"), text).unwrap();
+    let command = |verb: &str| {
+        let mut command = at(&testbed, folder.path(), &Vec::from_iter(verb.split(' ')));
+        command.args(["pools.yaml", "--yes"]);
+        command
+    };
+    assert_eq!(run(command("apply")).await.0, 0);
+    let mut other_user = command("apply");
+    other_user.env("MAAS_API_KEY", testbed.maas_user_api_key());
+    assert_eq!(run(other_user).await.0, 0);
+
+    for verb in ["apply", "repair", "service --reboot --allow-power-cut"] {
+        let (code, out, err) = run(command(verb)).await;
+        let warnings = format!("{out}{err}").matches("W_OTHER_USER").count();
+        assert_eq!((code, warnings), (0, 1), "{verb}: {out}{err}");
+    }
+}

@@ -108,7 +108,6 @@ impl Poll<'_> {
             return Ok(());
         }
         addresses::secure(driver, &now, self.report).await?;
-        addresses::stop_tracking(driver, &now).await?;
         let step = format!("switching {} on", now.hostname);
         self.report.begin(step).await;
         self.kept.unagreed.has_acted();
@@ -126,6 +125,7 @@ impl Poll<'_> {
             RecordField::JoinedMs => {
                 if let Some(machine) = node.and_then(|node| self.seen.machine_of(node)) {
                     let mut marks = vec![(JOINED, at_ms.to_string())];
+                    marks.extend(addresses::annotation(machine));
                     marks.extend(
                         self.goal
                             .kubernetes

@@ -1,11 +1,11 @@
-//! Protects the automatic IP addresses of a deployed machine during its tests.
+//! Protects the automatic IP addresses of a deployed machine against failed tests.
 //!
 //! MAAS releases them when the machine powers off in Failed testing, although the installed system keeps using them. MAAS cannot assign them to
 //! a deployed machine again, so a released address is reserved until the machine itself is released.
 
 use std::collections::BTreeSet;
 
-use maas_client::{IpAddressFilter, LinkMode, Machine, ReleaseIpAddress, ReserveIpAddress};
+use maas_client::{IpAddressFilter, Link, LinkMode, Machine, ReleaseIpAddress, ReserveIpAddress};
 use sdk_transport::{Error, ErrorKind};
 
 use super::codes::ADDRESS_RESERVED;
@@ -33,20 +33,36 @@ async fn annotate(
     driver.mark(&machine.system_id, vec![(key, value)]).await
 }
 
-/// The addresses that the installed system uses, including those that are reserved for it.
-pub(super) fn all(machine: &Machine) -> Vec<String> {
+/// Returns the IP addresses that a machine's installed system uses.
+///
+/// These are its addresses in MAAS, and those that its machine pool has reserved for it because MAAS released them after a failed test.
+#[must_use]
+pub fn addresses_of(machine: &Machine) -> Vec<String> {
     let reserved = annotated(machine, RESERVED_ADDRESSES).into_iter();
     let assigned = machine.ip_addresses.iter().cloned();
     reserved.map(str::to_owned).chain(assigned).collect()
 }
 
-/// Records the automatic addresses before a test starts, so that any process can detect their loss.
-pub(super) async fn track(driver: &PoolDriver, machine: &Machine) -> Result<(), Error> {
+fn automatic_links(machine: &Machine) -> impl Iterator<Item = &Link> {
     let links = machine.interface_set.iter().flat_map(|it| &it.links);
-    let automatic = links.filter(|link| link.mode == LinkMode::Auto);
+    links.filter(|link| link.mode == LinkMode::Auto)
+}
+
+fn automatic(machine: &Machine) -> BTreeSet<&str> {
     let mut addresses = annotated(machine, ADDRESSES);
-    addresses.extend(automatic.filter_map(|link| link.ip_address.as_deref()));
-    annotate(driver, machine, ADDRESSES, addresses).await
+    addresses.extend(automatic_links(machine).filter_map(|link| link.ip_address.as_deref()));
+    addresses
+}
+
+/// The annotation that records the automatic addresses of a new member, so that any process can detect their loss.
+pub(super) fn annotation(machine: &Machine) -> Option<(&'static str, String)> {
+    let addresses = Vec::from_iter(automatic(machine));
+    (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
+}
+
+/// Records the automatic addresses before a test starts. Members that earlier releases deployed have no record yet.
+pub(super) async fn track(driver: &PoolDriver, machine: &Machine) -> Result<(), Error> {
+    annotate(driver, machine, ADDRESSES, automatic(machine)).await
 }
 
 /// Whether the machine has automatic addresses that a failed test puts at risk.
@@ -54,9 +70,18 @@ pub(super) fn are_tracked(machine: &Machine) -> bool {
     machine.workload_annotations.contains_key(ADDRESSES)
 }
 
-/// Removes the record of [`track`].
-pub(super) async fn stop_tracking(driver: &PoolDriver, machine: &Machine) -> Result<(), Error> {
-    annotate(driver, machine, ADDRESSES, BTreeSet::new()).await
+/// The recorded addresses that MAAS has released and that are not reserved yet.
+///
+/// If every automatic link has an address, the network configuration was changed on purpose.
+pub(super) fn unprotected(machine: &Machine) -> Vec<&str> {
+    if automatic_links(machine).all(|link| link.ip_address.is_some()) {
+        return Vec::new();
+    }
+    let held = addresses_of(machine);
+    let tracked = annotated(machine, ADDRESSES).into_iter();
+    tracked
+        .filter(|address| !held.iter().any(|it| it == address))
+        .collect()
 }
 
 /// Reserves each tracked address that MAAS has released, and reports it.
@@ -68,10 +93,9 @@ pub(super) async fn secure(
     machine: &Machine,
     report: &Reporter,
 ) -> Result<(), Error> {
-    let (name, held) = (&machine.hostname, all(machine));
+    let name = &machine.hostname;
     let mut reserved = annotated(machine, RESERVED_ADDRESSES);
-    let tracked = annotated(machine, ADDRESSES).into_iter();
-    for address in tracked.filter(|address| !held.iter().any(|it| it == address)) {
+    for address in unprotected(machine) {
         reserve(driver, machine, address).await?;
         reserved.insert(address);
         annotate(driver, machine, RESERVED_ADDRESSES, reserved.clone()).await?;

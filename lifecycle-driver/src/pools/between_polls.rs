@@ -78,6 +78,8 @@ pub(super) struct BetweenPolls {
     pub(super) within_limit: Option<String>,
     /// The machines that the current change has lost.
     pub(super) losses: Losses,
+    /// Why a repair has not replaced a machine at the last poll.
+    pub(super) unusable_user_data: Option<Error>,
     /// Whether the caller has owned a member at any poll. Other users' machines cannot block the operation after that.
     pub(super) has_had_members: bool,
     /// The machines that there were before the first poll.
@@ -99,6 +101,12 @@ impl BetweenPolls {
         }
         let total = spec.pools().map(|pool| pool.size).sum();
         share(self.done.min(total), total)
+    }
+
+    /// Why actions of the last decision were held back.
+    pub(super) fn take_refusal(&mut self) -> Option<Error> {
+        let user_data = self.unusable_user_data.take();
+        self.losses.take_refusal().or(user_data)
     }
 
     /// Tells others that work on the same pools since when this operation does.

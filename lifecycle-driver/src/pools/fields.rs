@@ -1,12 +1,14 @@
 //! When the driver does what fields of a pool ask for beside the engine's actions. How it does so stands in a file for each of them.
 
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use maas_client::Machine;
+use maas_client::{Machine, NodeStatus};
 use sdk_transport::Error;
 
+use super::addresses;
 use super::driver::PoolDriver;
 use super::poll::Poll;
 use super::template::Template;
+use crate::Problem;
 
 /// The field of a pool for which only an administrator's key will do.
 pub(super) fn needs_administrator(pool: &MachinePool) -> Option<&'static str> {
@@ -41,7 +43,28 @@ impl Poll<'_> {
     /// At each poll.
     pub(super) async fn tend_machines(&mut self) -> Result<(), Error> {
         self.set_failed_aside().await?;
+        Box::pin(self.reserve_released_addresses()).await?;
         Box::pin(self.tend_silent()).await
+    }
+
+    /// Reserves the addresses that members have lost in a failed test, which may have been started in MAAS itself.
+    async fn reserve_released_addresses(&mut self) -> Result<(), Error> {
+        let (driver, seen) = (self.driver, self.seen);
+        let at_risk = seen.held_machines().filter(|machine| {
+            matches!(
+                machine.status,
+                NodeStatus::Deployed | NodeStatus::FailedTesting
+            ) && !machine.locked
+                && !addresses::unprotected(machine).is_empty()
+        });
+        for machine in at_risk {
+            if let Some(now) = driver.still_ours(seen, machine).await?
+                && let Err(error) = addresses::secure(driver, &now, self.report).await
+            {
+                self.kept.warn(Problem::of_error(&error), self.report);
+            }
+        }
+        Ok(())
     }
 
     /// Before an allocated machine is installed: whether it may be now. Otherwise something else has begun, or goes on.

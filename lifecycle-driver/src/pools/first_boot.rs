@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Code, Plan, World};
+use lifecycle_core::{Action, Code, Plan, Verb, World};
 use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
 use super::driver::PoolDriver;
 use super::file::PoolsFile;
+use super::goal::PoolsGoal;
 use crate::Problem;
 use crate::problem::refused_all;
 use crate::turnover::does;
@@ -53,10 +54,40 @@ pub(super) fn check_size(file: &PoolsFile) -> Result<(), Error> {
     }
 }
 
+/// Removes the actions that would replace a machine with one that has unusable user data, and returns the reason.
+///
+/// This is for repairs, which make no plan first and can still restart machines.
+pub(super) fn hold_back(goal: &PoolsGoal, actions: &mut Vec<Action>) -> Option<Error> {
+    let mut problems = Vec::new();
+    for (index, pool) in goal.document.as_ref()?.pools.iter().enumerate() {
+        let replaces = |action: &Action| {
+            action.pool() == Some(&pool.name)
+                && matches!(
+                    action.verb,
+                    Verb::Allocate { .. }
+                        | Verb::Deploy { .. }
+                        | Verb::Drain { .. }
+                        | Verb::Release { .. }
+                )
+        };
+        let template = goal.templates.get(&pool.name);
+        let text = template.and_then(|template| template.user_data.as_deref());
+        let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
+        if let Some(what) = text.and_then(user_data_error) {
+            actions.retain(|action| !replaces(action));
+            problems.push(unlocated_problem(&pool.name, index, &what));
+        }
+    }
+    (!problems.is_empty()).then(|| refused_all(&problems))
+}
+
 fn problem(file: &PoolsFile, index: usize, what: &str) -> Problem {
-    let message = format!("`user_data` of {} {what}", file.document.pools[index].name);
-    let path = format!("/pools/{index}/user_data");
-    Problem::new(Code::Invalid, path, message).located(&file.positions)
+    unlocated_problem(&file.document.pools[index].name, index, what).located(&file.positions)
+}
+
+fn unlocated_problem(pool: &str, index: usize, what: &str) -> Problem {
+    let message = format!("`user_data` of {pool} {what}");
+    Problem::new(Code::Invalid, format!("/pools/{index}/user_data"), message)
 }
 
 /// Whether a pool has fewer up-to-date machines than its size. A watch deploys the rest later, even if no plan can do so now.

@@ -5,15 +5,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::{Action, ClusterSpec, Millis, Node, Verb, World};
+use lifecycle_core::{Action, ClusterSpec, Decision, Millis, Node, Verb, World, decide};
 use maas_client::Machine;
 use sdk_transport::Error;
 
 use super::gate::serves;
 use super::goal::PoolsGoal;
-use super::marks::{CREATED, JOINED, LEAVING, moment};
+use super::marks::{CREATED, JOINED, LEAVING, REMOVED, moment};
 use super::seen::{RETURNING, Seen};
-use crate::agreement::Bounds;
+use crate::agreement::{Agreement, Bounds};
 use crate::look::count;
 
 /// A desired state. The limit counts per change, and scaling a pool is a change too.
@@ -39,6 +39,15 @@ type Allocation = (String, Option<Millis>);
 fn allocation(machine: &Machine) -> Allocation {
     let allocated_ms = moment(&machine.workload_annotations, CREATED);
     (machine.system_id.clone(), allocated_ms)
+}
+
+/// A plan without the machines that are marked for replacement by a repair or an operator. Those do not count towards the limit.
+pub(super) fn without_repairs(plan: &Agreement, seen: &Seen) -> Agreement {
+    let is_marked = |machine: &Machine| machine.workload_annotations.contains_key(REMOVED);
+    let mut plan = plan.clone();
+    plan.lost
+        .retain(|lost| !seen.machine(&lost.uid).is_some_and(is_marked));
+    plan
 }
 
 /// A member that has not been released.
@@ -77,14 +86,69 @@ impl Losses {
         self.ignores_document_limit = true;
     }
 
-    /// Why the last call of [`Losses::enforce`] stopped the change.
+    /// Why the last call of [`Losses::decide`] stopped the change.
     pub(super) fn take_refusal(&mut self) -> Option<Error> {
         self.refusal.take()
     }
 
-    /// Removes the actions that would start or prepare a loss, if the change as a whole exceeds the limit. Repairs, and replacements that have
-    /// started, continue.
-    pub(super) fn enforce(
+    pub(super) const fn is_exceeded(&self) -> bool {
+        self.refusal.is_some()
+    }
+
+    /// Runs the engine. If the change as a whole exceeds the limit, `world` is changed so that the engine decides only about repairs and about
+    /// replacements that have started.
+    pub(super) fn decide(
+        &mut self,
+        bounds: &Bounds,
+        goal: &PoolsGoal,
+        seen: &Seen,
+        world: &mut World,
+    ) -> Decision {
+        let mut decision = decide(world);
+        self.enforce(bounds, goal, seen, world, &mut decision.actions);
+        let Some(refusal) = self.refusal.take() else {
+            return decision;
+        };
+        // Omitting the actions is not enough: a machine that may not leave would keep the slot that a repair needs.
+        let actual = world.clone();
+        self.suspend_change(seen, world);
+        let mut decision = decide(world);
+        self.enforce(bounds, goal, seen, &actual, &mut decision.actions);
+        self.refusal = Some(refusal);
+        decision
+    }
+
+    /// Makes the desired state match the members that have to stay: their revision, their number and their zones.
+    fn suspend_change(&self, seen: &Seen, world: &mut World) {
+        let stays = |node: &Node| {
+            let machine = node.system_id.as_deref().and_then(|id| seen.machine(id));
+            machine.is_some_and(|machine| {
+                seen.owners.contains_key(&machine.system_id)
+                    && !RETURNING.contains(&machine.status)
+                    && !machine.workload_annotations.contains_key(LEAVING)
+                    && !self.admitted.contains_key(&allocation(machine))
+            }) && node.must_go.is_none()
+                && node.failed.is_none()
+        };
+        let clusters = world.desired.clusters.iter_mut();
+        for pool in clusters.flat_map(|cluster| &mut cluster.workers) {
+            let nodes = world.observed.nodes.iter_mut();
+            let mut staying = 0;
+            for node in nodes.filter(|node| node.pool == pool.id && stays(node)) {
+                staying += 1;
+                if let Some(revision) = &mut node.revision {
+                    revision.clone_from(&pool.revision);
+                }
+                let is_unlisted = |zone: &String| !pool.azs.is_empty() && !pool.azs.contains(zone);
+                let unlisted = node.zone.clone().filter(is_unlisted);
+                pool.azs.extend(unlisted);
+            }
+            pool.size = pool.size.max(staying);
+        }
+    }
+
+    /// Removes the actions that would start or prepare a loss, if the change as a whole exceeds the limit.
+    fn enforce(
         &mut self,
         bounds: &Bounds,
         goal: &PoolsGoal,

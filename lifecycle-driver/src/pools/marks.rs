@@ -53,7 +53,7 @@ pub(super) const DOCUMENT: &str = "palette-maas.document";
 pub(super) const AGREED: &str = "palette-maas.agreed";
 /// Which sizes the pools may have, and which they were given without their document.
 pub(super) const SIZES: &str = "palette-maas.sizes";
-/// The automatic IP addresses that the machine had before its tests, separated by spaces.
+/// The automatic IP addresses that the installed system uses, separated by spaces.
 pub(super) const ADDRESSES: &str = "palette-maas.addresses";
 /// IP addresses that are reserved in MAAS because the installed system still uses them, separated by spaces.
 pub(super) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";

@@ -62,6 +62,7 @@ mod world;
 use lifecycle_core::Owner;
 use maas_client::Machine;
 
+pub use addresses::addresses_of;
 pub use codes::CODES;
 pub use deletion::ReleasedPools;
 pub use driver::PoolDriver;

@@ -13,6 +13,7 @@ use super::driver::PoolDriver;
 use super::file::PoolsFile;
 use super::gate::serves;
 use super::left_alone::left_alone;
+use super::losses::without_repairs;
 use super::others::{got_by, not_mentioned};
 use super::seen::Seen;
 use super::{between_polls, first_boot, new_machine_tests, reinstallation};
@@ -217,9 +218,10 @@ impl PoolDriver {
             kept.candidates.explain(&mut blockers);
             let feasible = plan.feasible && blockers.is_empty();
             let in_use = count(seen.ours().filter(|(machine, _)| serves(machine)));
+            let limited = without_repairs(&agreement, &seen);
             let too_many = self
                 .bounds
-                .warning(Some(&agreement), in_use, file.document.max_lost);
+                .warning(Some(&limited), in_use, file.document.max_lost);
             Ok(PoolsPreview {
                 name: file.document.name.clone(),
                 feasible,

@@ -11,7 +11,7 @@ use super::news::changed_since;
 use super::poll::Poll;
 use super::repair::Repairs;
 use super::seen::Seen;
-use super::{act, marks, members};
+use super::{act, first_boot, marks, members};
 use crate::backend::{Backend, Next, Then};
 use crate::follow::reconcile;
 use crate::look::{Look, count};
@@ -124,8 +124,11 @@ impl Backend for PoolsRollout<'_> {
         let (driver, goal) = (self.driver, self.goal);
         Box::pin(driver.carry_on(&mut polled, goal, &mut self.kept, report)).await?;
         let unagreed = self.kept.unagreed.changed(&goal.spec.id);
-        let refusal = unagreed.or_else(|| self.kept.losses.take_refusal());
-        if let Some(error) = refusal.filter(|_| !polled.is_moving) {
+        // A repair would wait forever for a replacement that cannot be deployed.
+        let is_blocked =
+            self.kept.unusable_user_data.is_some() && !self.kept.repairs.has_running_steps();
+        let refusal = unagreed.or_else(|| self.kept.take_refusal());
+        if let Some(error) = refusal.filter(|_| is_blocked || !polled.is_moving) {
             return Err(error);
         }
         let hold_off = ms_of(self.driver.policy.cancel_hold_s);
@@ -275,7 +278,10 @@ impl PoolDriver {
                 && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
         };
         kept.done = count(world.observed.nodes.iter().filter(is_done));
-        let mut decision = decide(&world);
+        let mut decision = match kept.repairs.is_alone {
+            true => decide(&world),
+            false => kept.losses.decide(&self.bounds, goal, &seen, &mut world),
+        };
         let document = goal.document.as_ref();
         kept.awaits_server =
             document.is_some_and(|it| members::is_coming_back(it, &seen, &decision));
@@ -301,7 +307,9 @@ impl PoolDriver {
         news.for_each(|change| report.tell(change));
         kept.before = look.clone();
         let is_running = status.is_some_and(|status| status.state == State::Running);
-        let is_done = if goal.document.is_some() {
+        let is_done = if kept.losses.is_exceeded() {
+            false
+        } else if goal.document.is_some() {
             let mut ours = seen.ours();
             let is_ready = ours.all(|(machine, owner)| {
                 !kept.repairs.is_about(owner.pool.as_ref())
@@ -345,10 +353,8 @@ impl PoolDriver {
         }
         let (unagreed, decision) = (&mut poll.kept.unagreed, &mut polled.decision);
         unagreed.hold_back(&mut decision.actions, self.gate(), &polled.seen, &goal.spec);
-        if !poll.kept.repairs.is_alone {
-            let (seen, world) = (&polled.seen, &polled.world);
-            let losses = &mut poll.kept.losses;
-            losses.enforce(&self.bounds, goal, seen, world, &mut decision.actions);
+        if poll.kept.repairs.is_alone {
+            poll.kept.unusable_user_data = first_boot::hold_back(goal, &mut decision.actions);
         }
         if !polled.is_done {
             polled.is_moving |= Box::pin(poll.act_on(decision, &polled.world)).await?;

@@ -15,6 +15,7 @@ use super::first_boot;
 use super::gate::Unagreed;
 use super::goal::PoolsGoal;
 use super::left_alone::left_alone;
+use super::losses::without_repairs;
 use super::preview::PoolsPreview;
 use super::rollout::PoolsRollout;
 use super::seen::Seen;
@@ -88,7 +89,10 @@ impl PoolDriver {
         let needed = &needed.meant_to(purpose);
         // Whoever deletes means all of them.
         let of_document = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
-        self.bounds.check(needed, preview.in_use, of_document)?;
+        self.bounds.check_saved_plan(needed)?;
+        let counted = without_repairs(needed, &seen);
+        self.bounds
+            .check_limit(&counted, preview.in_use, of_document)?;
         kept.unagreed = Unagreed::compare(self.bounds.agreed.as_deref(), needed, &seen);
         if purpose != Purpose::Apply {
             kept.losses.ignore_document_limit();

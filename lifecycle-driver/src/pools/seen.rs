@@ -413,7 +413,7 @@ impl Seen {
                 || marks.contains_key(REMOVED)
                 || self.is_in_maintenance(machine),
             created_ms: moment(marks, CREATED),
-            addresses: addresses::all(machine),
+            addresses: addresses::addresses_of(machine),
         }
     }
 }

@@ -13,10 +13,12 @@ use super::file::PoolsFile;
 use super::first_boot;
 use super::goal::PoolsGoal;
 use super::left_alone::left_alone;
+use super::losses::without_repairs;
 use super::news::{FULL_POLL, changed_since};
 use super::others::not_mentioned;
 use super::repair::Repairs;
 use super::rollout::Polled;
+use super::seen::Seen;
 use crate::backend::{Backend, Next, Then};
 use crate::follow::{reconcile, without_end};
 use crate::operation::Reporter;
@@ -151,14 +153,20 @@ impl Keeping<'_> {
         }
         let goal = PoolsGoal::described(file)?;
         if !self.kept.repairs.is_alone {
-            self.check_losses(file, goal.fingerprint.clone()).await?;
+            self.check_losses(file, &seen, goal.fingerprint.clone())
+                .await?;
         }
         Ok(goal)
     }
 
     /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned yet, are limited by
     /// [`Losses`](super::losses::Losses) alone.
-    async fn check_losses(&mut self, file: &PoolsFile, fingerprint: String) -> Result<(), Error> {
+    async fn check_losses(
+        &mut self,
+        file: &PoolsFile,
+        seen: &Seen,
+        fingerprint: String,
+    ) -> Result<(), Error> {
         let (bounds, of_document) = (&self.driver.bounds, file.document.max_lost);
         let is_checked = self.kept.within_limit.as_ref() == Some(&fingerprint);
         if is_checked || bounds.loss_limit(of_document).is_none() {
@@ -166,7 +174,8 @@ impl Keeping<'_> {
         }
         let preview = self.driver.preview(file).await?;
         if let Some(needed) = &preview.agreement {
-            bounds.check(needed, preview.in_use, of_document)?;
+            bounds.check_saved_plan(needed)?;
+            bounds.check_limit(&without_repairs(needed, seen), preview.in_use, of_document)?;
         }
         self.kept.within_limit = Some(fingerprint);
         Ok(())
@@ -282,7 +291,7 @@ impl Backend for Keeping<'_> {
                 return Ok(Then::Rest);
             }
         }
-        if let Some(refusal) = self.kept.losses.take_refusal() {
+        if let Some(refusal) = self.kept.take_refusal() {
             self.kept.warn(Problem::of_error(&refusal), report);
         }
         if self.failures > 0 {

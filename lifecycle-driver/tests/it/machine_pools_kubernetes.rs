@@ -9,13 +9,13 @@ use lifecycle_core::spec::KubernetesWorkers;
 use lifecycle_driver::pools::{PoolDriver, PoolsFile, ServiceOptions};
 use maas_client::Client;
 use sdk_transport::ErrorKind;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
 use crate::common::told;
 use crate::kubernetes_server::Kubernetes;
-use crate::machine_pools::{held, pools, region};
+use crate::machine_pools::{driver_with, held, pools, region};
 
 struct Bench {
     testbed: Testbed,
@@ -721,4 +721,49 @@ async fn no_pod_is_left_on_a_node_because_a_note_came_late() {
     assert!(has_failed);
     let state = bench.kubernetes.state();
     assert!(state.lost.is_empty(), "{:?}", state.lost);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unreachable_node_of_another_maas_user_is_not_deleted() {
+    let bench = bench().await;
+    let mut file = bench.workers(1, "a: 1");
+    file.document.pools[0].same_machine = false;
+    bench.driver.apply(&file).await.unwrap();
+    let (user, _) = driver_with(&bench.testbed, bench.testbed.maas_user_api_key());
+    let theirs = user.apply(&file).await.unwrap().look.nodes.remove(0).name;
+    bench.kubernetes.state().fall_silent(&theirs);
+
+    bench.driver.apply(&file).await.unwrap();
+    assert!(bench.kubernetes.state().nodes.contains_key(&theirs));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn node_is_matched_by_the_address_that_is_reserved_for_its_machine() {
+    let bench = bench().await;
+    let file = bench.workers(1, "a: 1");
+    let worker = bench
+        .driver
+        .apply(&file)
+        .await
+        .unwrap()
+        .look
+        .nodes
+        .remove(0);
+    let reserved = (
+        "palette-maas.reserved-addresses".to_owned(),
+        "10.9.9.9".to_owned(),
+    );
+    let machine = bench.client.machine(&worker.uid);
+    machine
+        .set_workload_annotations(&[reserved].into())
+        .await
+        .unwrap();
+    {
+        let mut state = bench.kubernetes.state();
+        let node = state.nodes.get_mut(&worker.name).unwrap();
+        node["spec"]["providerID"] = "".into();
+        node["status"]["addresses"] = json!([{"type": "InternalIP", "address": "10.9.9.9"}]);
+    }
+    let applied = bench.driver.apply(&file).await.unwrap();
+    assert!(applied.look.nodes[0].ready);
 }

@@ -118,6 +118,106 @@ async fn repairs_and_removals_do_not_count() {
 }
 
 #[tokio::test]
+async fn removal_proceeds_while_the_limit_blocks_a_change() {
+    for strategy in ["expand_first", "contract_first"] {
+        let it = Fixture::start().await;
+        let fields = format!("rolling_update: {strategy}");
+        it.admin.apply(&lab(3, "jammy", &fields)).await.unwrap();
+        let mut before = it.deployed_by("admin").await;
+        // Locked machines let the document pass the check of its plan.
+        let locked: Vec<_> = before.keys().map(|n| it.maas.machine(it.id(n))).collect();
+        for machine in &locked {
+            machine.lock(None).await.unwrap();
+        }
+        let mut watch = it.admin.keep(limited(lab(3, "noble", &fields), 1));
+        it.run_for(&mut watch, HOUR).await;
+        for machine in &locked {
+            machine.unlock(None).await.unwrap();
+        }
+        let mut events = it.run_for(&mut watch, HOUR).await;
+        assert!(events.contains(TOO_MANY_LOST), "{events}");
+
+        let (removed, _) = before.pop_last().unwrap();
+        it.admin.remove("lab", &removed).await.unwrap();
+        events += &it.run_for(&mut watch, 2 * HOUR).await;
+        let after = it.deployed_by("admin").await;
+        assert!(!after.contains_key(&removed), "{events}");
+        assert_eq!((after.len(), it.requests("release")), (3, 1), "{events}");
+        assert!(before.iter().all(|(name, id)| after.get(name) == Some(id)));
+    }
+}
+
+#[tokio::test]
+async fn removal_proceeds_while_the_limit_blocks_scaling_down() {
+    let it = Fixture::start().await;
+    let mut watch = it.admin.keep(limited(lab(4, "jammy", SCALABLE), 1));
+    it.run_for(&mut watch, HOUR).await;
+    let mut before = it.deployed_by("admin").await;
+    it.admin.scale("lab", None, 1).await.unwrap();
+    let mut events = it.run_for(&mut watch, HOUR).await;
+    let (removed, _) = before.pop_last().unwrap();
+    it.admin.remove("lab", &removed).await.unwrap();
+    events += &it.run_for(&mut watch, HOUR).await;
+    assert_eq!(it.deployed_by("admin").await, before, "{events}");
+}
+
+#[tokio::test]
+async fn removal_before_the_run_does_not_count() {
+    for is_watch in [false, true] {
+        let it = Fixture::start().await;
+        let file = limited(lab(2, "jammy", ""), 0);
+        it.admin.apply(&file).await.unwrap();
+        let (removed, _) = it.deployed_by("admin").await.pop_last().unwrap();
+        it.admin.remove("lab", &removed).await.unwrap();
+        assert_eq!(it.admin.preview(&file).await.unwrap().warnings, []);
+        if is_watch {
+            it.run_for(&mut it.admin.keep(file), HOUR).await;
+        } else {
+            it.admin.apply(&file).await.unwrap();
+        }
+        let after = it.deployed_by("admin").await;
+        assert!(after.len() == 2 && !after.contains_key(&removed));
+    }
+}
+
+#[tokio::test]
+async fn scaling_up_during_a_removal_is_not_blocked() {
+    let it = Fixture::start().await;
+    let mut watch = it.admin.keep(limited(lab(2, "jammy", SCALABLE), 0));
+    it.run_for(&mut watch, HOUR).await;
+    let (removed, _) = it.deployed_by("admin").await.pop_last().unwrap();
+    it.admin.remove("lab", &removed).await.unwrap();
+    pause_at(&mut watch, "→ Deploying").await;
+    it.admin.scale("lab", None, 3).await.unwrap();
+    let events = it.run_for(&mut watch, HOUR).await;
+    let after = it.deployed_by("admin").await;
+    assert!(
+        after.len() == 3 && !after.contains_key(&removed),
+        "{events}"
+    );
+    assert!(!events.contains(TOO_MANY_LOST), "{events}");
+}
+
+#[tokio::test]
+async fn percentage_refers_to_the_machines_that_the_watch_has_created() {
+    let it = Fixture::start().await;
+    let mut file = lab(4, "jammy", "");
+    file.document.max_lost = Some(Pct::Percent(25));
+    let mut watch = it.admin.keep(file);
+    it.run_for(&mut watch, HOUR).await;
+    let (outdated, _) = it.deployed_by("admin").await.pop_last().unwrap();
+    let revision = [("palette-maas.revision".to_owned(), "old".to_owned())];
+    let machine = it.maas.machine(it.id(&outdated));
+    machine
+        .set_workload_annotations(&revision.into())
+        .await
+        .unwrap();
+    let events = it.run_for(&mut watch, HOUR).await;
+    assert_eq!(it.requests("release"), 1, "{events}");
+    assert!(!events.contains(TOO_MANY_LOST), "{events}");
+}
+
+#[tokio::test]
 async fn delete_ignores_the_limit_of_the_document() {
     let it = Fixture::start().await;
     let file = limited(lab(2, "jammy", ""), 0);

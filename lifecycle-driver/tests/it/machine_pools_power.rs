@@ -2,8 +2,9 @@
 
 use lifecycle_driver::pools::{PoolsFile, RepairOptions, ServiceOptions};
 use maas_client::{
-    IpAddressFilter, Machine, MachineUpdate, NodeStatus, PowerParameters, PowerState,
+    IpAddressFilter, Machine, MachineUpdate, NodeStatus, PowerParameters, PowerState, TestOptions,
 };
+use testbed::{Fault, FaultKind};
 
 use crate::common::{check_power, power_cuts, powers_off};
 use crate::pools_fixture::{Fixture, HOUR, lab, pause_at};
@@ -171,4 +172,61 @@ async fn machine_stays_off_while_another_machine_has_its_address() {
     // The hint says to free the address and repeat the call.
     it.admin.delete("other").await.unwrap();
     it.admin.service(&file, &memtester()).await.unwrap();
+}
+
+/// Fails a test that was started in MAAS itself, and overrides the result after MAAS has released the address. Returns that address.
+async fn fail_test_in_maas(it: &Fixture, machine: &Machine) -> String {
+    let region = it.testbed.region();
+    region.fail_test(&machine.hostname, "memtester", "bad bit", Some(1));
+    let handle = it.maas.machine(&machine.system_id);
+    let options = TestOptions::new().testing_scripts(["memtester"]);
+    handle.test(&options).await.unwrap();
+    settle(it, machine).await;
+    let now = handle.override_failed_testing(None).await.unwrap();
+    assert_eq!(now.ip_addresses, Vec::<String>::new());
+    machine.ip_addresses[0].clone()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn apply_reserves_the_address_after_a_test_that_was_started_in_maas() {
+    let (it, file, machine) = one_machine("").await;
+    let address = fail_test_in_maas(&it, &machine).await;
+    let applied = it.admin.apply(&file).await.unwrap();
+    assert!(reserved(&it).await.contains(&address));
+    assert_eq!(applied.look.nodes[0].addresses, [address]);
+    assert_eq!((it.requests("power_on"), it.requests("release")), (1, 0));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn apply_does_not_power_on_a_machine_whose_address_is_in_use() {
+    let (it, file, machine) = one_machine("").await;
+    let address = fail_test_in_maas(&it, &machine).await;
+    let mut other = lab(1, "jammy", "");
+    other.document.name = "other".to_owned();
+    let applied = it.admin.apply(&other).await.unwrap();
+    assert_eq!(applied.look.nodes[0].addresses, [&*address]);
+
+    let events = it.run_for(&mut it.admin.apply(&file), HOUR).await;
+    assert!(
+        events.contains(&format!("its address {address}")),
+        "{events}"
+    );
+    assert_eq!(it.requests("power_on"), 0, "{events}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn address_is_reserved_if_the_failed_test_cannot_be_overridden() {
+    let (it, file, machine) = one_machine("").await;
+    let region = it.testbed.region();
+    region.fail_test(&machine.hostname, "memtester", "bad bit", Some(1));
+    let forbidden = FaultKind::Status {
+        status: 403,
+        retry_after: None,
+        body: None,
+    };
+    let fault = Fault::new("POST", "*/machines/*", forbidden).op("override_failed_testing");
+    it.testbed.faults().order(fault);
+    it.admin.service(&file, &memtester()).await.unwrap_err();
+    assert_eq!(it.requests("override_failed_testing"), 1);
+    assert!(reserved(&it).await.contains(&machine.ip_addresses[0]));
 }

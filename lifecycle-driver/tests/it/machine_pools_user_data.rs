@@ -1,6 +1,6 @@
 //! User data that MAAS or cloud-init would reject is refused before any machine is released.
 
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::{PoolsFile, RepairOptions};
 use maas_client::{AllocateOptions, DeployOptions, user_data_error};
 
 use crate::pools_fixture::{Fixture, HOUR, lab};
@@ -76,4 +76,23 @@ async fn watch_rejects_it_even_if_no_spare_was_free_at_first() {
     events += &it.run_for(&mut watch, HOUR).await;
     assert!(events.contains("misplaced"), "{events}");
     assert_eq!(it.requests("deploy"), 1, "{events}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn repair_replaces_no_machine_with_unusable_user_data() {
+    let it = Fixture::start_running().await;
+    let fields = "rolling_update: contract_first, repair: {restart_after_s: 600}";
+    let mut file = lab(2, "jammy", fields);
+    it.admin.apply(&file).await.unwrap();
+    let before = it.deployed_by("admin").await;
+    let hostname = before.keys().next().unwrap();
+    file.document.pools[0].user_data = Some("---\n#cloud-config\na: 1\n".to_owned());
+    let restart = RepairOptions::new().machines([hostname]);
+    let restarted = it.admin.repair(&file, &restart).await.unwrap();
+    assert_eq!(restarted.machines, [&**hostname]);
+
+    it.admin.remove("lab", hostname).await.unwrap();
+    let error = it.admin.repair(&file, &restart).await.unwrap_err();
+    assert!(error.message().contains("misplaced"), "{error}");
+    assert_eq!(it.deployed_by("admin").await, before);
 }

@@ -7,6 +7,7 @@ use maas_client::Machine;
 use sdk_transport::Error;
 
 use super::api::Node;
+use crate::pools::addresses::addresses_of;
 use crate::pools::codes::OTHER_CLUSTER;
 use crate::pools::marks::{JOINED, LEAVING, REMOVED};
 use crate::pools::seen::{Seen, is_running};
@@ -42,7 +43,7 @@ impl Node {
 }
 
 fn addresses(machine: &Machine) -> Vec<IpAddr> {
-    let addresses = machine.ip_addresses.iter();
+    let addresses = addresses_of(machine).into_iter();
     addresses.filter_map(|it| it.parse().ok()).collect()
 }
 

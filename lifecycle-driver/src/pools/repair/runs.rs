@@ -156,6 +156,10 @@ impl Repairs {
         self.next_ms = Some(self.next_ms.map_or(at_ms, |next| next.min(at_ms)));
     }
 
+    pub(in crate::pools) fn has_running_steps(&self) -> bool {
+        !self.at.is_empty()
+    }
+
     /// Whether something is under way.
     pub(in crate::pools) fn is_at_work(&self) -> bool {
         let is_idle = self.at.is_empty()

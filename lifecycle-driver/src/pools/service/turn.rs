@@ -98,9 +98,6 @@ impl<'a> Turn<'a> {
             self.hold(false).await?;
             return Err(self.replaced().await);
         }
-        if !working.job.tests.is_empty() {
-            addresses::stop_tracking(self.driver, &self.machine().get().await?).await?;
-        }
         self.cordon(false).await?;
         self.hold(false).await?;
         self.service.note_out(name, false);
