@@ -18,7 +18,7 @@ import { clockOfEnvironment, SimulatedClock } from './testbed.js';
  * Options that select the server must not be explicitly `undefined`, which usually indicates an unset variable.
  */
 export interface ClientOptions extends Settings {
-  /** The server's URL. */
+  /** The URL of the MAAS or Palette API. */
   url?: string;
   /** The API key. It is never printed. */
   apiKey?: string | Secret;

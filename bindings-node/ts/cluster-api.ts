@@ -14,7 +14,7 @@ import { inWordsToo } from './words.js';
 
 export type { Manifests, Preflight, Problem } from './lifecycle-types.js';
 
-/** Options for generating manifests. */
+/** Options for generating Cluster API manifests from a cluster document. */
 export interface ManifestsOptions {
   /** The namespace for all objects, which must exist. Default: the namespace that you apply them to. */
   namespace?: string;

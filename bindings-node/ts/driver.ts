@@ -84,7 +84,7 @@ export function copied<Document extends object>(document: Document, copy: Docume
 export interface ClusterDocument extends ClusterFields {
   /** The version of the document format. Must be 1. */
   schema_version: number;
-  /** The worker pools. */
+  /** The cluster's worker pools. */
   workers: WorkerPoolDocument[];
 }
 

@@ -32,7 +32,7 @@ export interface ErrorInfo {
   fields: Record<string, string[]>;
   /** Structured data about the error, such as the values that caused a `RefusedError`. */
   details: unknown;
-  /** Milliseconds to wait before retrying. */
+  /** Time to wait before retrying the failed request, in milliseconds. */
   retryAfterMs: number | null;
   /** Whether retrying the same call later may succeed. */
   retryable: boolean;
@@ -108,7 +108,7 @@ export class PaletteMaasError extends Error {
   readonly fields: Record<string, string[]>;
   /** Structured data about the error, such as the values that caused a `RefusedError`. */
   readonly details: ErrorDetails | null;
-  /** Milliseconds to wait before retrying. */
+  /** Time to wait before retrying the failed request, in milliseconds. */
   readonly retryAfterMs: number | null;
   /** Whether retrying the same call later may succeed. */
   readonly retryable: boolean;

@@ -26,7 +26,7 @@ export interface ClientOptions extends AnyClientOptions {
 export interface AnyCall {
   /** Query parameters. An array value repeats the parameter. */
   query?: Fields | undefined;
-  /** The body, sent as JSON. */
+  /** The request body, which is sent as JSON. */
   body?: unknown;
 }
 

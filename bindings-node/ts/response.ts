@@ -6,7 +6,7 @@ import { inspect } from 'node:util';
 export interface ResponseMeta {
   /** The name of the operation that sent the request, such as `machine.deploy`. */
   operation: string;
-  /** The HTTP status. */
+  /** The HTTP status code of the response. */
   status: number;
   /** The response headers, with lowercase names. */
   headers: Record<string, string>;
@@ -34,7 +34,7 @@ export type Fields = Record<string, Field | Field[] | null | undefined>;
 
 /** The raw response from `client.call()`. Printing it omits the body, which may contain secrets. */
 export class Response {
-  /** The HTTP status. */
+  /** The HTTP status code of the response. */
   readonly status: number;
   /** The response headers, with lowercase names and with secrets redacted. */
   readonly headers: Record<string, string>;

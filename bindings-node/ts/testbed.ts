@@ -9,7 +9,7 @@ import { NativeTestbed } from './native.js';
 import { optionsOf } from './plain-data.js';
 import { simulate, simulatedServers } from './simulations.js';
 
-/** Options for starting a testbed. */
+/** Options for starting the simulated MAAS and Palette servers. */
 export interface TestbedOptions {
   /** Simulated seconds per real second. Default: 1. */
   speed?: number | undefined;
@@ -153,7 +153,7 @@ interface Urls {
   caPem: string | null;
 }
 
-/** The simulated clock. */
+/** The clock that controls time in the simulated servers. */
 export class SimulatedClock {
   /** @internal */
   readonly native: NativeTestbed;
@@ -343,7 +343,7 @@ export class Testbed implements AsyncDisposable {
     await this.#call('machine.fill_disks', { hostname }, options);
   }
 
-  /** Stops the servers. */
+  /** Stops the simulated MAAS and Palette servers. */
   async stop(): Promise<void> {
     this.#leaveEnvironment?.();
     this.#leaveEnvironment = undefined;

@@ -53,7 +53,7 @@ pub use read::{Described, document};
 pub use yaml::{to_yaml, yaml_of};
 pub use zones::zone_sizes;
 
-/// Options for generating manifests.
+/// Options for generating Cluster API manifests from a cluster document.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Options {

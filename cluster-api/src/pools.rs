@@ -28,8 +28,8 @@ const HEALTH_S: u32 = 3600;
 /// Key of the virtual machine settings in a MaasMachineTemplate.
 pub(crate) const VIRTUAL: &str = "lxd";
 
-/// Name of the control plane in object names. It does not depend on the pool's name, because a cluster cannot switch to
-/// a different control plane object.
+/// Pool name used in the names of the control plane's Cluster API objects, whatever `control_plane.name` says. The name
+/// is fixed so that renaming the pool keeps the same KubeadmControlPlane, which a running cluster cannot replace.
 pub(crate) const CONTROL_PLANE_POOL: &str = "control-plane";
 
 pub(crate) fn control_plane_name(cluster: &str) -> String {

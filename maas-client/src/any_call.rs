@@ -12,7 +12,7 @@ use crate::{Body, Fields, UserData};
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct AnyCall {
-    /// The query parameters.
+    /// The query parameters to send with the request.
     pub query: Option<Fields>,
     /// The form fields to send as the request body. Almost all MAAS operations take a form.
     pub form: Option<Fields>,

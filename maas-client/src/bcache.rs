@@ -36,7 +36,7 @@ pub struct Bcache {
     pub backing_device: Option<StorageDevice>,
     /// The size of the bcache, in bytes.
     pub size: u64,
-    /// The size as human-readable text.
+    /// The size of the bcache, as human-readable text.
     pub human_size: String,
     /// The virtual block device that the bcache provides.
     pub virtual_device: Option<BlockDevice>,

@@ -31,7 +31,7 @@ pub struct BlockDevice {
     pub kind: BlockDeviceType,
     /// The UUID of the block device. Only virtual devices have one.
     pub uuid: Option<String>,
-    /// The device path under `/dev`.
+    /// The path of the block device under `/dev`.
     pub path: String,
     /// A persistent device path, such as one under `/dev/disk/by-id`.
     pub id_path: Option<String>,
@@ -43,11 +43,11 @@ pub struct BlockDevice {
     pub firmware_version: Option<String>,
     /// The size of the block device, in bytes.
     pub size: u64,
-    /// The block size, in bytes.
+    /// The disk's block size, in bytes.
     pub block_size: u64,
-    /// The unused space, in bytes.
+    /// The unused space on the block device, in bytes.
     pub available_size: u64,
-    /// The used space, in bytes.
+    /// The used space on the block device, in bytes.
     pub used_size: u64,
     /// A human-readable summary of what the block device is used for.
     pub used_for: String,
@@ -96,7 +96,7 @@ pub struct UpdateBlockDevice {
     pub id_path: Option<String>,
     /// The size of the block device, in bytes.
     pub size: Option<u64>,
-    /// The block size, in bytes.
+    /// The disk's block size, in bytes.
     pub block_size: Option<u64>,
     /// The index of the NUMA node that the block device is attached to.
     pub numa_node: Option<u32>,

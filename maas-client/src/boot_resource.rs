@@ -14,17 +14,17 @@ use crate::UserData;
 /// The origin of a boot image.
 #[open_enum]
 pub enum BootResourceType {
-    /// Synced from a boot source.
+    /// MAAS synced the image from a boot source.
     #[default]
     Synced = "Synced",
-    /// Uploaded by a user.
+    /// A user uploaded the image.
     Uploaded = "Uploaded",
 }
 
 /// A file that is part of a boot image.
 #[model(key = "filename")]
 pub struct BootResourceFile {
-    /// The file name.
+    /// The name of this file of the boot image.
     pub filename: String,
     /// The file type, such as `squashfs`, `boot-kernel` or `root-tgz`.
     pub filetype: String,
@@ -62,7 +62,7 @@ pub struct BootResourceSet {
 /// A boot resource: an OS image that MAAS can deploy.
 #[model(key = "id")]
 pub struct BootResource {
-    /// The ID of the image.
+    /// The ID of the boot image.
     pub id: i64,
     /// Whether the image was synced from a boot source or uploaded.
     #[wire("type")]
@@ -142,7 +142,7 @@ impl BootResource {
     }
 }
 
-/// A filter for listing images.
+/// A filter for listing boot images.
 #[options(filter)]
 pub struct BootResourceFilter {
     /// Only images of this type: `synced` or `uploaded`.

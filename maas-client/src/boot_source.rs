@@ -91,7 +91,7 @@ impl BootSources {
     #[get("boot-sources/{boot_source}/", administrator)]
     pub async fn get(&self, #[of(BootSource)] boot_source: i64) -> Result<BootSource, Error>;
 
-    /// Adds a source.
+    /// Adds a boot source from which MAAS imports images.
     #[post("boot-sources/", files, administrator)]
     pub async fn create(&self, url: &str, options: &CreateBootSource) -> Result<BootSource, Error>;
 
@@ -133,7 +133,7 @@ impl BootSources {
 /// A selection of images that MAAS imports from a boot source.
 #[model(key = "id")]
 pub struct BootSourceSelection {
-    /// The ID of the selection.
+    /// The ID of the image selection.
     pub id: i64,
     /// The ID of the boot source.
     pub boot_source_id: i64,
@@ -173,7 +173,7 @@ impl BootSourceSelections {
     #[get("boot-sources/{boot_source}/selections/", administrator)]
     pub async fn list(&self) -> Result<List<BootSourceSelection>, Error>;
 
-    /// Gets a selection.
+    /// Gets an image selection of the boot source.
     #[get("boot-sources/{boot_source}/selections/{selection}/", administrator)]
     pub async fn get(
         &self,
@@ -187,7 +187,7 @@ impl BootSourceSelections {
     #[post("boot-sources/{boot_source}/selections/", administrator)]
     pub async fn create(&self, options: &SelectionOptions) -> Result<BootSourceSelection, Error>;
 
-    /// Updates a selection.
+    /// Updates an image selection of the boot source.
     #[put("boot-sources/{boot_source}/selections/{selection}/", administrator)]
     pub async fn update(
         &self,

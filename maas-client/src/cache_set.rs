@@ -43,7 +43,7 @@ impl CacheSets {
     #[get("nodes/{system_id}/bcache-cache-sets/")]
     pub async fn list(&self) -> Result<List<CacheSet>, Error>;
 
-    /// Gets a cache set.
+    /// Gets a bcache cache set.
     #[get("nodes/{system_id}/bcache-cache-set/{cache_set}/")]
     pub async fn get(&self, #[of(CacheSet)] cache_set: i64) -> Result<CacheSet, Error>;
 

@@ -69,7 +69,7 @@ pub struct InterfaceConstraint {
     pub mode: Option<LinkMode>,
     /// A tag that the interface must have.
     pub tag: Option<String>,
-    /// Minimum link speed, in Mbit/s.
+    /// Minimum link speed of the interface, in Mbit/s.
     #[wire("link_speed")]
     pub min_link_speed: Option<u32>,
 }

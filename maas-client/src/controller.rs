@@ -17,9 +17,9 @@ use crate::{
 pub struct Controller {
     /// The system ID: a permanent six-character identifier.
     pub system_id: String,
-    /// The hostname, without the domain.
+    /// The controller's hostname, without the domain.
     pub hostname: String,
-    /// The fully qualified domain name.
+    /// The controller's fully qualified domain name.
     pub fqdn: String,
     /// A description of the controller.
     pub description: String,
@@ -39,9 +39,9 @@ pub struct Controller {
     pub zone: Option<Zone>,
     /// The tags of the controller.
     pub tag_names: Vec<String>,
-    /// The architecture, such as `amd64/generic`.
+    /// The controller's CPU architecture, such as `amd64/generic`.
     pub architecture: Option<String>,
-    /// The number of CPU cores.
+    /// The number of CPU cores in the controller.
     pub cpu_count: u32,
     /// The CPU speed, in MHz, or 0 if unknown.
     pub cpu_speed: u32,

@@ -18,9 +18,9 @@ use crate::{
 pub struct Device {
     /// The system ID: a permanent six-character identifier.
     pub system_id: String,
-    /// The hostname, without the domain.
+    /// The device's hostname, without the domain.
     pub hostname: String,
-    /// The fully qualified domain name.
+    /// The device's fully qualified domain name.
     pub fqdn: String,
     /// A description of the device.
     pub description: String,
@@ -70,7 +70,7 @@ pub struct CreateDevice {
 /// The fields to update on a device.
 #[options]
 pub struct UpdateDevice {
-    /// The hostname, without the domain.
+    /// The device's hostname, without the domain.
     pub hostname: Option<String>,
     /// A description of the device.
     pub description: Patch<String>,

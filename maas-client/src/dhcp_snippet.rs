@@ -11,11 +11,11 @@ use crate::{Controller, Device, IpRange, Machine, Subnet};
 /// A revision of a DHCP snippet's content.
 #[model(key = "id")]
 pub struct DhcpSnippetRevision {
-    /// The ID of the revision.
+    /// The ID of this revision of the DHCP snippet.
     pub id: i64,
     /// The snippet content in this revision.
     pub value: String,
-    /// When the revision was created.
+    /// When this revision of the DHCP snippet was created.
     pub created: Option<Timestamp>,
 }
 

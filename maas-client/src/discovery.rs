@@ -15,9 +15,9 @@ pub struct Observer {
     pub system_id: String,
     /// The hostname of the rack controller.
     pub hostname: String,
-    /// The ID of the interface.
+    /// The ID of the controller interface that observed the host.
     pub interface_id: i64,
-    /// The interface's name.
+    /// The name of the controller interface that observed the host.
     pub interface_name: String,
 }
 
@@ -26,17 +26,17 @@ pub struct Observer {
 pub struct Discovery {
     /// The ID of the discovery, derived from its IP and MAC addresses.
     pub discovery_id: String,
-    /// The observed IP address.
+    /// The IP address of the discovered host.
     pub ip: String,
-    /// The observed MAC address.
+    /// The MAC address of the discovered host.
     pub mac_address: String,
     /// The NIC vendor, derived from the MAC address.
     pub mac_organization: Option<String>,
     /// The hostname, if the host announced one.
     pub hostname: Option<String>,
-    /// The fabric's name.
+    /// The name of the fabric on which the host was observed.
     pub fabric_name: String,
-    /// The 802.1Q VLAN ID (VID).
+    /// The 802.1Q ID (VID) of the VLAN on which the host was observed.
     pub vid: Option<i64>,
     /// When the host was last observed.
     pub last_seen: Option<Timestamp>,
@@ -70,7 +70,7 @@ pub struct ScanResult {
 pub struct ClearDiscoveries {
     /// Whether to clear hostnames learned through mDNS.
     pub mdns: Option<bool>,
-    /// Whether to clear observed neighbours.
+    /// Whether to clear the observed neighbours (IP and MAC address pairs).
     pub neighbours: Option<bool>,
     /// Whether to clear both mDNS hostnames and neighbours.
     pub all: Option<bool>,

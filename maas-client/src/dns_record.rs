@@ -12,11 +12,11 @@ use crate::Domain;
 pub struct DnsRecord {
     /// The ID of the DNS record.
     pub id: i64,
-    /// The fully qualified domain name.
+    /// The DNS record's fully qualified domain name.
     pub fqdn: String,
     /// The record type, such as `CNAME` or `TXT`.
     pub rrtype: String,
-    /// The record data.
+    /// The value of the DNS record, such as the target of a CNAME record.
     pub rrdata: String,
     /// The TTL, in seconds. `None` means the domain's TTL.
     pub ttl: Option<i64>,
@@ -43,9 +43,9 @@ pub struct DnsRecordFilter {
 pub struct UpdateDnsRecord {
     /// The record type, such as `CNAME` or `TXT`.
     pub rrtype: Option<String>,
-    /// The record data.
+    /// The value of the DNS record, such as the target of a CNAME record.
     pub rrdata: Option<String>,
-    /// The TTL, in seconds.
+    /// The DNS record's TTL, in seconds.
     pub ttl: Option<u32>,
 }
 

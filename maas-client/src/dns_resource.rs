@@ -15,7 +15,7 @@ use crate::{
 pub struct ResourceRecord {
     /// The record type, such as `A`, `CNAME` or `TXT`.
     pub rrtype: String,
-    /// The record data.
+    /// The value of the DNS record, such as the target of a CNAME record.
     pub rrdata: String,
     /// The TTL, in seconds. `None` means the domain's TTL.
     pub ttl: Option<i64>,
@@ -36,7 +36,7 @@ pub struct ResourceRecord {
 pub struct DnsResource {
     /// The ID of the DNS resource, or -1 if MAAS generated the name for a machine.
     pub id: i64,
-    /// The fully qualified domain name.
+    /// The DNS resource's fully qualified domain name.
     pub fqdn: String,
     /// The TTL of the address records, in seconds. `None` means the domain's TTL.
     pub address_ttl: Option<i64>,

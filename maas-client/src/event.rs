@@ -24,7 +24,7 @@ pub struct Event {
     pub description: String,
     /// The system ID of the node. Empty if the event is not about a node.
     pub node: String,
-    /// The node's hostname.
+    /// The hostname of the node that the event concerns.
     pub hostname: String,
     /// The user who caused the event.
     pub username: String,
@@ -75,7 +75,7 @@ pub struct EventFilter {
     pub agent_name: Option<String>,
     /// Only events caused by this user.
     pub owner: Option<String>,
-    /// Minimum log level. Default: `INFO`.
+    /// Minimum log level of the events to return. Default: `INFO`.
     pub level: Option<String>,
     /// Maximum number of events to return, up to 1000. Default: 100.
     pub limit: Option<u32>,

@@ -11,7 +11,7 @@ pub struct Filesystem {
     pub label: Option<String>,
     /// The UUID of the filesystem.
     pub uuid: Option<String>,
-    /// The mount point.
+    /// The path at which the filesystem is mounted.
     pub mount_point: Option<String>,
     /// The mount options, as in `/etc/fstab`.
     pub mount_options: Option<String>,

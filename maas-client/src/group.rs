@@ -23,9 +23,9 @@ pub struct Group {
 /// A member of a user group.
 #[model(key = "username", names(User))]
 pub struct GroupMember {
-    /// The username.
+    /// The username of the group member.
     pub username: String,
-    /// The user's email address.
+    /// The email address of the group member.
     pub email: String,
 }
 

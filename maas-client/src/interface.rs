@@ -60,7 +60,7 @@ pub enum LinkMode {
 /// A link between an interface and a subnet, with its IP configuration.
 #[model(key = "id")]
 pub struct Link {
-    /// The ID of the link.
+    /// The ID of this link between the interface and a subnet.
     pub id: i64,
     /// How the IP address is assigned.
     pub mode: LinkMode,
@@ -73,7 +73,7 @@ pub struct Link {
 /// An IP address that commissioning discovered on an interface.
 #[model]
 pub struct DiscoveredAddress {
-    /// The discovered IP address.
+    /// The IP address that MAAS discovered on the interface.
     pub ip_address: Option<String>,
     /// The subnet that contains the address.
     pub subnet: Option<Subnet>,
@@ -109,7 +109,7 @@ pub struct Interface {
     pub params: BTreeMap<String, Value>,
     /// The IP addresses that commissioning discovered.
     pub discovered: Vec<DiscoveredAddress>,
-    /// The effective MTU, in bytes.
+    /// The interface's effective MTU, in bytes.
     pub effective_mtu: i64,
     /// The NIC vendor.
     pub vendor: Option<String>,
@@ -154,7 +154,7 @@ pub enum BondMode {
 /// The transmit hash policy, which selects the bond member for a flow.
 #[open_enum]
 pub enum XmitHashPolicy {
-    /// Hashes the MAC addresses.
+    /// Selects the bond member for a packet by hashing the MAC addresses.
     #[default]
     Layer2 = "layer2",
     /// Hashes the MAC and IP addresses.
@@ -187,7 +187,7 @@ pub struct CreatePhysical {
     pub vlan: Option<i64>,
     /// The tags of the interface.
     pub tags: Option<CommaList>,
-    /// The MTU, in bytes.
+    /// The interface's MTU, in bytes.
     pub mtu: Option<u32>,
     /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
@@ -208,11 +208,11 @@ pub struct CreateBond {
     pub vlan: Option<i64>,
     /// The tags of the bond.
     pub tags: Option<CommaList>,
-    /// The MTU, in bytes.
+    /// The bond's MTU, in bytes.
     pub mtu: Option<u32>,
     /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
-    /// The bonding mode.
+    /// The Linux bonding mode of the bond.
     pub bond_mode: Option<BondMode>,
     /// The link monitoring interval, in milliseconds. Default: 100.
     pub bond_miimon: Option<u32>,
@@ -241,7 +241,7 @@ pub struct CreateBridge {
     pub vlan: Option<i64>,
     /// The tags of the bridge.
     pub tags: Option<CommaList>,
-    /// The MTU, in bytes.
+    /// The bridge's MTU, in bytes.
     pub mtu: Option<u32>,
     /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
@@ -258,7 +258,7 @@ pub struct CreateBridge {
 pub struct CreateVlanInterface {
     /// The tags of the VLAN interface.
     pub tags: Option<CommaList>,
-    /// The MTU, in bytes.
+    /// The VLAN interface's MTU, in bytes.
     pub mtu: Option<u32>,
     /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
@@ -278,7 +278,7 @@ pub struct UpdateInterface {
     pub vlan: Patch<i64>,
     /// The tags of the interface.
     pub tags: Patch<CommaList>,
-    /// The MTU, in bytes.
+    /// The interface's MTU, in bytes.
     pub mtu: Patch<u32>,
     /// Whether to accept IPv6 router advertisements.
     pub accept_ra: Option<bool>,
@@ -290,7 +290,7 @@ pub struct UpdateInterface {
     #[wire("parents")]
     #[of(Interface)]
     pub parent: Option<i64>,
-    /// The bonding mode.
+    /// The Linux bonding mode of the bond.
     pub bond_mode: Option<BondMode>,
     /// The link monitoring interval of a bond, in milliseconds.
     pub bond_miimon: Option<u32>,
@@ -325,7 +325,7 @@ pub struct UpdateInterface {
 /// Options for linking an interface to a subnet.
 #[options]
 pub struct LinkOptions {
-    /// The ID of the subnet.
+    /// The ID of the subnet to link the interface to.
     #[of(Subnet)]
     pub subnet: Option<i64>,
     /// The IP address, for `LinkMode::Static`. Default: a free address in the subnet.

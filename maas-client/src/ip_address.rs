@@ -32,7 +32,7 @@ pub struct IpAddress {
 /// A filter for listing IP addresses.
 #[options(filter)]
 pub struct IpAddressFilter {
-    /// Only this IP address.
+    /// Lists only the entry for this IP address.
     pub ip: Option<String>,
     /// Whether to include the addresses of all users. Requires admin permissions.
     pub all: Option<bool>,

@@ -10,9 +10,9 @@ use sdk_transport::{
 pub struct LicenseKey {
     /// The operating system, such as `windows`.
     pub osystem: String,
-    /// The release, such as `win2012r2`.
+    /// The OS release that the key licenses, such as `win2012r2`.
     pub distro_series: String,
-    /// The licence key.
+    /// The licence key of the operating system.
     pub license_key: Secret,
     /// The API path of the licence key.
     pub resource_uri: String,

@@ -12,11 +12,11 @@ use crate::{Controller, Device, Machine};
 pub struct Network {
     /// The network name: `subnet-` followed by the subnet ID.
     pub name: String,
-    /// The network address.
+    /// The network's base IP address.
     pub ip: String,
-    /// The netmask.
+    /// The network's subnet mask.
     pub netmask: String,
-    /// The 802.1Q VLAN ID (VID).
+    /// The 802.1Q ID (VID) of the network's VLAN.
     pub vlan_tag: i64,
     /// A description of the network.
     pub description: String,

@@ -20,7 +20,7 @@ pub enum Bus {
 /// A PCI or USB device in a node.
 #[model(key = "id")]
 pub struct NodeDevice {
-    /// The ID of the device.
+    /// The ID of the PCI or USB device.
     pub id: i64,
     /// The system ID of the node.
     pub system_id: String,
@@ -32,21 +32,21 @@ pub struct NodeDevice {
     pub hardware_type: HardwareType,
     /// The display name of `hardware_type`.
     pub hardware_type_name: String,
-    /// The vendor ID, in hexadecimal.
+    /// The device's vendor ID, in hexadecimal.
     pub vendor_id: String,
-    /// The product ID, in hexadecimal.
+    /// The device's product ID, in hexadecimal.
     pub product_id: String,
-    /// The vendor name.
+    /// The name of the device's vendor.
     pub vendor_name: String,
-    /// The product name.
+    /// The device's product name.
     pub product_name: String,
     /// The kernel driver that the device used during commissioning.
     pub commissioning_driver: String,
-    /// The bus number.
+    /// The number of the PCI or USB bus that the device is on.
     pub bus_number: i64,
     /// The device number on the bus.
     pub device_number: i64,
-    /// The PCI address.
+    /// The device's PCI address.
     pub pci_address: Option<String>,
     /// The index of the NUMA node that the device is attached to.
     pub numa_node: Option<i64>,
@@ -58,10 +58,10 @@ pub struct NodeDevice {
     pub resource_uri: String,
 }
 
-/// A filter for listing devices.
+/// A filter for listing a node's PCI and USB devices.
 #[options(filter)]
 pub struct NodeDeviceFilter {
-    /// Only devices on this bus.
+    /// Only devices on this type of bus: PCIe or USB.
     pub bus: Option<Bus>,
     /// Only devices in this hardware category.
     pub hardware_type: Option<HardwareType>,
@@ -85,7 +85,7 @@ impl NodeDevices {
     #[get("nodes/{system_id}/devices/", since = "3.0")]
     pub async fn list(&self, filter: &NodeDeviceFilter) -> Result<List<NodeDevice>, Error>;
 
-    /// Gets a device.
+    /// Gets a PCI or USB device of the node.
     #[get("nodes/{system_id}/devices/{device}/", since = "3.0")]
     pub async fn get(&self, #[of(NodeDevice)] device: impl Into<Key>) -> Result<NodeDevice, Error>;
 

@@ -70,7 +70,7 @@ pub struct CreateNotification {
 /// The fields to update on a notification.
 #[options]
 pub struct UpdateNotification {
-    /// The message text.
+    /// The text of the notification.
     pub message: Option<String>,
     /// An identifier chosen by the creator of the notification.
     pub ident: Option<String>,

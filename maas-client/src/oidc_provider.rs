@@ -17,7 +17,7 @@ pub struct OidcProvider {
     pub issuer_url: String,
     /// The OAuth client ID that MAAS is registered under.
     pub client_id: String,
-    /// The OAuth client secret.
+    /// The OAuth client secret that MAAS uses with the OIDC provider.
     pub client_secret: Secret,
     /// Whether users log in through this provider.
     pub enabled: bool,
@@ -66,7 +66,7 @@ pub struct UpdateOidcProvider {
     pub issuer_url: Option<String>,
     /// The OAuth client ID that MAAS is registered under.
     pub client_id: Option<String>,
-    /// The OAuth client secret.
+    /// The OAuth client secret that MAAS uses with the OIDC provider.
     pub client_secret: Option<Secret>,
     /// Whether users log in through this provider.
     pub enabled: Option<bool>,

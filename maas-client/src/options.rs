@@ -27,7 +27,7 @@ impl Fields {
         Self::default()
     }
 
-    /// Adds a field.
+    /// Adds a request field with the given name and value.
     #[must_use]
     pub fn with(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.push(name, value);
@@ -70,7 +70,7 @@ impl Fields {
         self.0.is_empty()
     }
 
-    /// Returns the name-value pairs.
+    /// Returns the request fields as name-value pairs.
     pub fn pairs(&self) -> &[(String, String)] {
         &self.0
     }

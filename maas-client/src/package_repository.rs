@@ -64,7 +64,7 @@ pub struct UpdatePackageRepository {
     pub name: Option<String>,
     /// The URL of the repository.
     pub url: Option<String>,
-    /// The distributions (releases) to use.
+    /// The distributions (releases) to use from the repository.
     pub distributions: Patch<CommaList>,
     /// The pockets to disable, such as `updates`.
     pub disabled_pockets: Patch<CommaList>,
@@ -96,7 +96,7 @@ impl PackageRepositories {
         #[of(PackageRepository)] repository: i64,
     ) -> Result<PackageRepository, Error>;
 
-    /// Adds a repository.
+    /// Adds a package repository.
     #[post("package-repositories/", administrator)]
     pub async fn create(
         &self,

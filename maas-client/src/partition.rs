@@ -16,12 +16,12 @@ pub struct Partition {
     pub system_id: String,
     /// The ID of the block device that contains the partition.
     pub device_id: i64,
-    /// The device type. Always `partition`.
+    /// The type of storage device, which is always `partition`.
     #[wire("type")]
     pub kind: String,
     /// The UUID of the partition.
     pub uuid: Option<String>,
-    /// The device path under `/dev`.
+    /// The path of the partition under `/dev`.
     pub path: String,
     /// The size of the partition, in bytes.
     pub size: u64,

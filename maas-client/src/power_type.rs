@@ -11,7 +11,7 @@ pub struct PowerTypeField {
     pub name: String,
     /// The human-readable label of the parameter.
     pub label: String,
-    /// Whether the parameter is required.
+    /// Whether the power type requires this parameter.
     pub required: bool,
     /// The data type of the parameter, such as `string`, `password` or `choice`.
     pub field_type: String,

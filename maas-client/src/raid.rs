@@ -34,7 +34,7 @@ pub struct Raid {
     pub uuid: Option<String>,
     /// The name of the RAID.
     pub name: String,
-    /// The RAID level.
+    /// The RAID level of the array.
     pub level: RaidLevel,
     /// The block devices and partitions that make up the RAID.
     pub devices: Vec<StorageDevice>,
@@ -42,7 +42,7 @@ pub struct Raid {
     pub spare_devices: Vec<StorageDevice>,
     /// The size of the RAID, in bytes.
     pub size: u64,
-    /// The size as human-readable text.
+    /// The size of the RAID, as human-readable text.
     pub human_size: String,
     /// The virtual block device that the RAID provides.
     pub virtual_device: Option<BlockDevice>,

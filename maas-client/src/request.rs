@@ -65,7 +65,7 @@ pub enum Body {
     Raw {
         /// The content type, such as `application/octet-stream`.
         content_type: String,
-        /// The content of the body.
+        /// The raw bytes of the request body.
         bytes: Bytes,
     },
 }

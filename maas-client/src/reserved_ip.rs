@@ -12,7 +12,7 @@ use crate::{Subnet, interface::mac_address};
 pub struct ReservedIp {
     /// The ID of the IP reservation.
     pub id: i64,
-    /// The IP address.
+    /// The reserved IP address.
     pub ip: String,
     /// The MAC address that the IP address is reserved for.
     pub mac_address: Option<String>,

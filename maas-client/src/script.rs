@@ -14,9 +14,9 @@ use crate::{UserData, options::CommaList};
 /// The phase in which a script runs.
 #[open_enum]
 pub enum ScriptType {
-    /// Runs during commissioning.
+    /// The script runs during commissioning.
     Commissioning = (0, "commissioning", "Commissioning script"),
-    /// Runs during hardware testing.
+    /// The script runs during hardware testing.
     #[default]
     Testing = (2, "testing", "Testing script"),
     /// Runs before a machine is released (MAAS 3.5 or newer).
@@ -28,7 +28,7 @@ pub enum ScriptType {
 /// The hardware category of a script or device.
 #[open_enum]
 pub enum HardwareType {
-    /// The node as a whole.
+    /// The node as a whole, not one type of hardware.
     #[default]
     Node = (0, "node", "Node"),
     /// CPU hardware.
@@ -46,7 +46,7 @@ pub enum HardwareType {
 /// Whether a script can run in parallel with other scripts.
 #[open_enum(sends_number)]
 pub enum ScriptParallel {
-    /// The script runs alone.
+    /// The script never runs in parallel with other scripts.
     #[default]
     Disabled = (0, "disabled", "Disabled"),
     /// The script can run in parallel with instances of itself for other devices.
@@ -58,11 +58,11 @@ pub enum ScriptParallel {
 /// A revision of a script's content.
 #[model(key = "id")]
 pub struct ScriptRevision {
-    /// The ID of the revision.
+    /// The ID of this revision of the script.
     pub id: i64,
-    /// The comment on this revision.
+    /// The comment on this revision of the script.
     pub comment: Option<String>,
-    /// When the revision was created.
+    /// When this revision of the script was created.
     pub created: Option<Timestamp>,
     /// The base64-encoded script content, if requested.
     pub data: Option<String>,
@@ -82,7 +82,7 @@ pub struct Script {
     /// The phase in which the script runs.
     #[wire("type")]
     pub kind: ScriptType,
-    /// The display name of `kind`.
+    /// The display name of the script's type (`kind`).
     pub type_name: String,
     /// The hardware category that the script applies to.
     pub hardware_type: HardwareType,
@@ -92,7 +92,7 @@ pub struct Script {
     pub tags: Vec<String>,
     /// Whether the script can run in parallel with other scripts.
     pub parallel: ScriptParallel,
-    /// The display name of `parallel`.
+    /// The display name of `parallel`, which says whether the script can run alongside other scripts.
     pub parallel_name: String,
     /// The definitions of the results that the script reports, keyed by name.
     pub results: Value,
@@ -102,7 +102,7 @@ pub struct Script {
     pub packages: Map<String, Value>,
     /// The script's time limit, as `H:MM:SS`.
     pub timeout: String,
-    /// Whether the script destroys data.
+    /// Whether the script destroys data on the machine.
     pub destructive: bool,
     /// Whether the script is built into MAAS.
     pub default: bool,
@@ -153,7 +153,7 @@ pub struct CreateScript {
     /// The script's time limit, in seconds.
     #[wire("timeout")]
     pub time_limit: Option<u32>,
-    /// Whether the script destroys data.
+    /// Whether the script destroys data on the machine.
     pub destructive: Option<bool>,
     /// A comment on this revision of the script.
     pub comment: Option<String>,
@@ -188,7 +188,7 @@ pub struct UpdateScript {
     /// The script's time limit, in seconds.
     #[wire("timeout")]
     pub time_limit: Option<u32>,
-    /// Whether the script destroys data.
+    /// Whether the script destroys data on the machine.
     pub destructive: Option<bool>,
     /// A comment on the new revision of the script.
     pub comment: Option<String>,

@@ -42,7 +42,7 @@ pub struct ScriptResult {
     pub status_name: String,
     /// The exit status of the script.
     pub exit_status: Option<i64>,
-    /// When the result was created.
+    /// When the script result was created.
     pub created: Option<Timestamp>,
     /// When the script result was last modified.
     pub updated: Option<Timestamp>,
@@ -50,7 +50,7 @@ pub struct ScriptResult {
     pub started: Option<Timestamp>,
     /// When the script finished.
     pub ended: Option<Timestamp>,
-    /// The run time, as `H:MM:SS`.
+    /// How long the script ran, as `H:MM:SS`.
     pub runtime: String,
     /// The estimated run time, as `H:MM:SS`.
     pub estimated_runtime: String,
@@ -60,7 +60,7 @@ pub struct ScriptResult {
     pub endtime: Option<f64>,
     /// The parameters that the script ran with, keyed by name.
     pub parameters: Map<String, Value>,
-    /// The ID of the script.
+    /// The ID of the script that produced this result.
     pub script_id: Option<i64>,
     /// The ID of the script revision that ran.
     pub script_revision_id: Option<i64>,
@@ -86,21 +86,21 @@ pub struct ScriptSet {
     /// The phase that the scripts ran in, such as commissioning or testing.
     #[wire("type")]
     pub kind: ResultType,
-    /// The display name of `kind`.
+    /// The display name of the script set's type (`kind`).
     pub type_name: String,
     /// The overall status, which is the worst status of any script in the set.
     pub status: ScriptStatus,
     /// The display name of `status`.
     pub status_name: String,
-    /// When the first script started.
+    /// When the first script in the set started.
     pub started: Option<Timestamp>,
-    /// When the last script finished.
+    /// When the last script in the set finished.
     pub ended: Option<Timestamp>,
-    /// The run time, as `H:MM:SS`.
+    /// How long the set of scripts ran, as `H:MM:SS`.
     pub runtime: String,
     /// When the machine last contacted MAAS during the run.
     pub last_ping: Option<Timestamp>,
-    /// The result of each script.
+    /// The result of each script in the set.
     pub results: Vec<ScriptResult>,
     /// The API path of the script set.
     pub resource_uri: String,
@@ -200,7 +200,7 @@ impl ScriptResults {
 /// A script result in the legacy format used before MAAS 2.3.
 #[model(key = "id")]
 pub struct NodeResult {
-    /// The ID of the result.
+    /// The ID of the script result.
     pub id: i64,
     /// The script's name.
     pub name: String,
@@ -212,7 +212,7 @@ pub struct NodeResult {
     pub node: Option<Reference>,
     /// The script's output, base64-encoded.
     pub data: String,
-    /// When the result was created.
+    /// When the script result was created.
     pub created: Option<Timestamp>,
     /// When the result was last modified.
     pub updated: Option<Timestamp>,
@@ -220,7 +220,7 @@ pub struct NodeResult {
     pub resource_uri: String,
 }
 
-/// A filter for listing results.
+/// A filter for listing script results.
 #[options(filter)]
 pub struct NodeResultFilter {
     /// Only results for nodes with these system IDs.

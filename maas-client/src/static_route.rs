@@ -14,7 +14,7 @@ pub struct StaticRoute {
     pub id: i64,
     /// The source subnet. Machines with an address in this subnet get the route.
     pub source: Option<Subnet>,
-    /// The destination subnet.
+    /// The subnet that the route leads to.
     pub destination: Option<Subnet>,
     /// The gateway's address on the source subnet.
     pub gateway_ip: String,
@@ -37,7 +37,7 @@ pub struct UpdateStaticRoute {
     /// The source subnet. Machines with an address in this subnet get the route.
     #[of(Subnet)]
     pub source: Option<Key>,
-    /// The destination subnet.
+    /// The subnet that the route leads to.
     #[of(Subnet)]
     pub destination: Option<Key>,
     /// The gateway's address on the source subnet.

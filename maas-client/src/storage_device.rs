@@ -14,7 +14,7 @@ use crate::{BlockDevice, Partition};
 pub enum StorageDevice {
     /// A whole block device.
     BlockDevice(Box<BlockDevice>),
-    /// A partition.
+    /// A partition of a block device.
     Partition(Box<Partition>),
 }
 

@@ -94,13 +94,13 @@ impl AddressRange {
 /// IP address usage statistics for a subnet.
 #[model]
 pub struct SubnetStatistics {
-    /// The number of free addresses.
+    /// The number of free IP addresses in the subnet.
     pub num_available: f64,
     /// The size of the largest contiguous block of free addresses.
     pub largest_available: f64,
     /// The number of addresses that are in use or reserved.
     pub num_unavailable: f64,
-    /// The total number of addresses.
+    /// The total number of IP addresses in the subnet.
     pub total_addresses: f64,
     /// The fraction of addresses in use, from 0 to 1.
     pub usage: f64,
@@ -142,7 +142,7 @@ pub struct AddressUser {
 /// An IP address that is in use in a subnet.
 #[model]
 pub struct UsedAddress {
-    /// The IP address.
+    /// The IP address that is in use.
     pub ip: String,
     /// How the address was allocated, such as 4 (reserved by a user) or 6 (discovered).
     pub alloc_type: i64,
@@ -181,10 +181,10 @@ pub struct CreateSubnet {
     /// The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// The ID of the fabric.
+    /// The ID of the fabric to create the subnet in.
     #[of(Fabric)]
     pub fabric: Option<i64>,
-    /// The 802.1Q VLAN ID (VID).
+    /// The 802.1Q ID (VID) of the subnet's VLAN.
     pub vid: Option<u32>,
     /// The IP address of the gateway.
     pub gateway_ip: Option<String>,

@@ -11,7 +11,7 @@ use crate::Client;
 /// A MAAS user account.
 #[model(key = "username")]
 pub struct User {
-    /// The unique username.
+    /// The user's unique login name.
     pub username: String,
     /// The user's email address.
     pub email: String,

@@ -18,11 +18,11 @@ pub struct Vlan {
     pub name: String,
     /// The 802.1Q VLAN ID (VID). 0 means untagged.
     pub vid: i64,
-    /// The fabric's name.
+    /// The name of the VLAN's fabric.
     pub fabric: String,
-    /// The ID of the fabric.
+    /// The ID of the VLAN's fabric.
     pub fabric_id: i64,
-    /// The MTU, in bytes.
+    /// The VLAN's MTU, in bytes.
     pub mtu: i64,
     /// Whether MAAS provides DHCP on this VLAN.
     pub dhcp_on: bool,

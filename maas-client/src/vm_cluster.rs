@@ -10,7 +10,7 @@ use crate::{Reference, ResourcePool, Zone};
 /// The CPU, memory and storage resources of a VM cluster.
 #[model]
 pub struct VmClusterResources {
-    /// The number of CPU cores.
+    /// The number of CPU cores across the VM cluster's hosts.
     pub cores: u64,
     /// The amount of memory, in MiB.
     pub memory: u64,
@@ -25,9 +25,9 @@ pub struct VmCluster {
     pub id: i64,
     /// The name of the VM cluster.
     pub name: String,
-    /// The LXD project.
+    /// The LXD project that the VM cluster uses.
     pub project: String,
-    /// The version of LXD.
+    /// The LXD version of the VM cluster.
     pub version: String,
     /// The number of VM hosts in the cluster.
     pub vmhost_count: u64,

@@ -10,7 +10,7 @@ use crate::{Domain, PowerParameters, Reference, ResourcePool, Zone, options::Com
 /// The CPU, memory and storage resources of a VM host.
 #[model]
 pub struct VmHostResources {
-    /// The number of CPU cores.
+    /// The number of CPU cores on the VM host.
     pub cores: u64,
     /// The amount of memory, in MiB.
     pub memory: u64,
@@ -32,9 +32,9 @@ pub struct VmHostStoragePool {
     pub path: String,
     /// The size of the storage pool, in bytes.
     pub total: u64,
-    /// The used space, in bytes.
+    /// The used space in the storage pool, in bytes.
     pub used: u64,
-    /// The free space, in bytes.
+    /// The free space in the storage pool, in bytes.
     pub available: u64,
     /// Whether this is the default storage pool for new disks.
     pub default: bool,
@@ -99,7 +99,7 @@ pub struct CreateVmHost {
     pub pool: Option<String>,
     /// The tags of the VM host.
     pub tags: Option<CommaList>,
-    /// The LXD project. Default: `default`.
+    /// The LXD project in which MAAS manages VMs. Default: `default`.
     pub project: Option<String>,
     /// The PEM-encoded client certificate for LXD.
     pub certificate: Option<String>,
@@ -143,7 +143,7 @@ pub struct ComposeOptions {
     pub cores: Option<u32>,
     /// The indexes of the host cores to pin the VM to. An alternative to `cores`.
     pub pinned_cores: Option<Vec<u32>>,
-    /// Minimum CPU speed, in MHz.
+    /// Minimum CPU speed of the new VM, in MHz.
     #[wire("cpu_speed")]
     pub min_cpu_speed_mhz: Option<u32>,
     /// The amount of memory, in MiB. Default: 1024.
@@ -151,7 +151,7 @@ pub struct ComposeOptions {
     pub memory_mib: Option<u64>,
     /// Whether to back the VM's memory with huge pages.
     pub hugepages_backed: Option<bool>,
-    /// The architecture, such as `amd64/generic`.
+    /// The CPU architecture of the new VM, such as `amd64/generic`.
     pub architecture: Option<String>,
     /// The disks to create, with sizes in GB, such as `root:20(pool),data:100`.
     pub storage: Option<String>,

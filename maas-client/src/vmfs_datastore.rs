@@ -24,7 +24,7 @@ pub struct VmfsDatastore {
     pub filesystem: Option<Filesystem>,
     /// The size of the VMFS datastore, in bytes.
     pub size: u64,
-    /// The size as human-readable text.
+    /// The size of the datastore, as human-readable text.
     pub human_size: String,
     /// The API path of the VMFS datastore.
     pub resource_uri: String,

@@ -22,13 +22,13 @@ pub struct VolumeGroup {
     pub devices: Vec<StorageDevice>,
     /// The size of the volume group, in bytes.
     pub size: u64,
-    /// The size as human-readable text.
+    /// The size of the volume group, as human-readable text.
     pub human_size: String,
-    /// The unused space, in bytes.
+    /// The unused space in the volume group, in bytes.
     pub available_size: u64,
     /// The unused space, as human-readable text.
     pub human_available_size: String,
-    /// The used space, in bytes.
+    /// The used space in the volume group, in bytes.
     pub used_size: u64,
     /// The used space, as human-readable text.
     pub human_used_size: String,

@@ -13,12 +13,12 @@ use crate::{Project, Projects, feature::whole_list};
 /// The delivery method of an alert channel. Mirrors `v1Channel.type`.
 #[open_enum]
 pub enum AlertChannelType {
-    /// Sends an email.
+    /// Sends alerts by email.
     #[default]
     Email = "email",
     /// Shows a notification in the Palette console.
     App = "app",
-    /// Sends an HTTP request (webhook).
+    /// Sends alerts as HTTP requests to a webhook.
     Http = "http",
 }
 
@@ -36,7 +36,7 @@ pub struct AlertChannelOptions {
     pub all_users: bool,
     /// The email addresses to notify.
     pub identifiers: Vec<String>,
-    /// The webhook URL.
+    /// The URL of the webhook that receives the alerts.
     #[wire("http/url")]
     pub url: Option<String>,
     /// The HTTP method of the webhook request, such as `POST`.

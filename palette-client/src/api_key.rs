@@ -33,11 +33,11 @@ pub struct ApiKeySpec {
 /// The user who owns an API key. Mirrors `v1ApiKeyUser`.
 #[model]
 pub struct ApiKeyUser {
-    /// The user's first name.
+    /// The first name of the user who owns the API key.
     pub first_name: String,
-    /// The user's last name.
+    /// The last name of the user who owns the API key.
     pub last_name: String,
-    /// The UID of the user.
+    /// The UID of the user who owns the API key.
     pub uid: String,
 }
 

@@ -55,7 +55,7 @@ pub struct PackUpdateOptions {
     pub manifests: Vec<ManifestOptions>,
     /// The name of the pack.
     pub name: String,
-    /// The UID of the registry.
+    /// The UID of the registry that provides the pack.
     #[wire("registryUid")]
     pub registry_uid: Option<String>,
     /// The version tag, such as `1.30.x`. A tag can point to newer versions over time.
@@ -75,7 +75,7 @@ pub struct PackUpdateOptions {
 pub struct ProfileUpdateOptions {
     /// The packs in the profile, ordered from the lowest layer to the highest.
     pub packs: Vec<PackUpdateOptions>,
-    /// The UID of the profile.
+    /// The UID of the cluster profile.
     pub uid: String,
 }
 
@@ -111,7 +111,7 @@ pub struct ClusterDefinitionOptions {
 pub struct DefinedProfileOptions {
     /// The packs whose values override the profile's.
     pub packs: Vec<PackOptions>,
-    /// The UID of the profile.
+    /// The UID of the cluster profile.
     #[of(ClusterProfile)]
     pub uid: String,
 }

@@ -36,14 +36,14 @@ pub struct AwsAccount {
     pub access_key: String,
     /// The authentication method: access key, STS role or pod identity.
     pub credential_type: Option<AwsCredentialType>,
-    /// The AWS partition.
+    /// The AWS partition of the account: commercial or GovCloud.
     pub partition: Option<AwsPartition>,
     /// The pod identity settings, for the `pod-identity` credential type.
     pub pod_identity: Option<AwsPodIdentity>,
     /// The ARNs of the IAM policies for the nodes.
     #[wire("policyARNs")]
     pub policy_arns: Vec<String>,
-    /// The secret access key.
+    /// The AWS secret access key.
     pub secret_key: Option<Secret>,
     /// The credential settings for an AWS Secret region.
     pub secret_spec: Option<AwsSecretCloud>,
@@ -83,13 +83,13 @@ pub struct AwsSecretCloud {
     pub is_cap_validation_enabled: bool,
     /// The mission name used to request credentials from the access portal.
     pub mission: String,
-    /// The prefix for resource names.
+    /// The prefix for the names of AWS resources.
     pub name_prefix: String,
-    /// The IAM permissions boundary.
+    /// The IAM permissions boundary for the AWS Secret Cloud account.
     pub permission_boundary: String,
-    /// The IAM policy.
+    /// The IAM policy for the AWS Secret Cloud account.
     pub policy: String,
-    /// The IAM role.
+    /// The IAM role for the AWS Secret Cloud account.
     pub role: String,
     /// The TLS settings for the connection.
     pub tls: Option<AwsSecretTls>,
@@ -115,7 +115,7 @@ pub struct AwsCredentials {
     /// The authentication method. Default: an access key.
     #[wire("credentialType")]
     pub credential_type: Option<AwsCredentialType>,
-    /// The AWS partition.
+    /// The AWS partition of the account: commercial or GovCloud.
     pub partition: Option<AwsPartition>,
     /// The ARN of the IAM permissions boundary, for the `pod-identity` credential type.
     #[wire("podIdentity/permissionBoundaryArn")]
@@ -126,7 +126,7 @@ pub struct AwsCredentials {
     /// The ARNs of the IAM policies for the nodes.
     #[wire("policyARNs")]
     pub policy_arns: Vec<String>,
-    /// The secret access key.
+    /// The AWS secret access key.
     #[wire("secretKey")]
     pub secret_key: Option<Secret>,
     /// The credential settings for an AWS Secret region.
@@ -157,15 +157,15 @@ pub struct AwsSecretCloudOptions {
     pub is_cap_validation_enabled: Option<bool>,
     /// The mission name used to request credentials from the access portal.
     pub mission: Option<String>,
-    /// The prefix for resource names.
+    /// The prefix for the names of AWS resources.
     #[wire("namePrefix")]
     pub name_prefix: Option<String>,
-    /// The IAM permissions boundary.
+    /// The IAM permissions boundary for the AWS Secret Cloud account.
     #[wire("permissionBoundary")]
     pub permission_boundary: Option<String>,
-    /// The IAM policy.
+    /// The IAM policy for the AWS Secret Cloud account.
     pub policy: Option<String>,
-    /// The IAM role.
+    /// The IAM role for the AWS Secret Cloud account.
     pub role: Option<String>,
     /// The PEM-encoded CA certificate.
     #[wire("tls/ca")]

@@ -17,16 +17,16 @@ use crate::{
 pub struct Backups {
     /// The backup configuration's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// The backup schedule.
+    /// The cluster's backup schedule.
     pub spec: BackupsSpec,
-    /// The existing backups.
+    /// The cluster's existing backups.
     pub status: BackupsStatus,
 }
 
 /// The backup schedule of a cluster. Mirrors `v1ClusterBackupSpec`.
 #[model]
 pub struct BackupsSpec {
-    /// The UID of the cluster.
+    /// The UID of the cluster that is backed up.
     pub cluster_uid: String,
     /// The schedule and content of the backups.
     pub config: Option<BackupConfig>,
@@ -146,7 +146,7 @@ pub struct BackupStatus {
     pub time: Option<Timestamp>,
     /// The state of the backup's deletion, as a free-form string from Palette.
     pub delete_state: String,
-    /// A human-readable message with details.
+    /// A human-readable message about the backup's status.
     #[wire("msg")]
     pub message: String,
     /// The state of the backup, as a free-form string from Palette.
@@ -156,7 +156,7 @@ pub struct BackupStatus {
 /// A reference to a restore that was made from a backup. Mirrors `v1BackupRestoreStatusMeta`.
 #[model]
 pub struct RestoreReference {
-    /// The backup's name.
+    /// The name of the backup that was restored.
     pub backup_name: String,
     /// The cluster that the backup was restored to.
     #[wire("destinationClusterRef")]
@@ -173,21 +173,21 @@ pub struct Restores {
     pub metadata: Metadata,
     /// Identifies the cluster that the backups were restored to.
     pub spec: RestoresSpec,
-    /// The restores and their results.
+    /// The cluster's restore operations and their results.
     pub status: RestoresStatus,
 }
 
 /// Identifies the cluster that backups were restored to. Mirrors `v1ClusterRestoreSpec`.
 #[model]
 pub struct RestoresSpec {
-    /// The UID of the cluster.
+    /// The UID of the cluster that the restores belong to.
     pub cluster_uid: String,
 }
 
 /// The list of restores to a cluster. Mirrors `v1ClusterRestoreStatus`.
 #[model]
 pub struct RestoresStatus {
-    /// The restores and their results.
+    /// The cluster's restore operations and their results.
     #[wire("clusterRestoreStatuses")]
     pub restores: Vec<Restore>,
 }
@@ -197,7 +197,7 @@ pub struct RestoresStatus {
 pub struct Restore {
     /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// The backup's name.
+    /// The name of the backup that was restored.
     pub backup_name: String,
     /// The UID of the request that created the backup.
     pub backup_request_uid: String,
@@ -219,7 +219,7 @@ pub struct Restore {
 pub struct RestoreResult {
     /// Whether the restore succeeded.
     pub is_succeeded: bool,
-    /// A human-readable message with details.
+    /// A human-readable message about the restore's result.
     #[wire("msg")]
     pub message: String,
     /// When the restore ran.
@@ -230,7 +230,7 @@ pub struct RestoreResult {
 /// The backup to restore and the destination cluster. Mirrors `v1ClusterRestoreConfig`.
 #[options]
 pub struct RestoreOptions {
-    /// The backup's name.
+    /// The name of the backup to restore.
     #[wire("backupName")]
     pub backup_name: String,
     /// The UID of the request that created the backup.

@@ -64,14 +64,14 @@ pub struct BucketLocationSpec {
 /// An AWS S3 or S3-compatible bucket. Mirrors `v1S3StorageConfig`.
 #[model]
 pub struct Bucket {
-    /// The name of the bucket.
+    /// The name of the bucket that stores the backups.
     #[wire("bucketName")]
     pub name: String,
     /// The PEM-encoded CA certificate of the object store.
     pub ca_cert: String,
-    /// The AWS credentials.
+    /// The AWS credentials for accessing the bucket.
     pub credentials: Option<AwsAccount>,
-    /// The AWS region.
+    /// The AWS region of the bucket.
     pub region: String,
     /// Whether to use path-style S3 URLs, which put the bucket name in the path.
     pub s3_force_path_style: bool,
@@ -87,16 +87,16 @@ pub struct BucketLocationOptions {
     /// The name of the backup location.
     #[wire("metadata/name")]
     pub name: String,
-    /// The bucket's name.
+    /// The name of the bucket that stores the backups.
     #[wire("spec/config/bucketName")]
     pub bucket: String,
     /// The PEM-encoded CA certificate of the object store.
     #[wire("spec/config/caCert")]
     pub ca_cert: Option<String>,
-    /// The AWS credentials.
+    /// The AWS credentials for accessing the bucket.
     #[wire("spec/config/credentials")]
     pub credentials: AwsCredentials,
-    /// The AWS region.
+    /// The AWS region of the bucket.
     #[wire("spec/config/region")]
     pub region: String,
     /// Whether to use path-style S3 URLs, which put the bucket name in the path.
@@ -119,13 +119,13 @@ pub struct BucketLocationOptions {
 /// An AWS S3 bucket and the credentials to validate against it. Mirrors `v1AwsS3BucketCredentials`.
 #[options]
 pub struct BucketCheckOptions {
-    /// The bucket's name.
+    /// The name of the bucket to check.
     pub bucket: String,
-    /// The AWS credentials.
+    /// The AWS credentials for accessing the bucket.
     pub credentials: AwsCredentials,
-    /// The folder in the bucket.
+    /// The folder to check in the bucket.
     pub folder: Option<String>,
-    /// The AWS region.
+    /// The AWS region of the bucket.
     pub region: String,
 }
 

@@ -14,7 +14,7 @@ pub struct NodeCertificates {
     /// The certificate authorities (CAs) on the node, with the certificates that each has signed.
     #[wire("certificateAuthorities")]
     pub authorities: Vec<CertificateAuthority>,
-    /// The name of the node.
+    /// The name of the node that holds the certificates.
     pub name: String,
 }
 
@@ -23,7 +23,7 @@ pub struct NodeCertificates {
 pub struct CertificateAuthority {
     /// The certificates that this CA has signed.
     pub certificates: Vec<Certificate>,
-    /// When the certificate authority expires.
+    /// When the CA certificate expires.
     pub expiry: Option<Timestamp>,
     /// The name of the certificate authority.
     pub name: String,

@@ -98,7 +98,7 @@ impl MaasConfig {
 /// The provisioning status and node image of a cloud configuration. Mirrors `v1MaasCloudConfigStatus`.
 #[model]
 pub struct CloudConfigStatus {
-    /// The conditions that track provisioning.
+    /// The status conditions that track the cluster's provisioning.
     pub conditions: Vec<Condition>,
     /// The OS image of the nodes.
     pub node_image: Option<NodeImage>,

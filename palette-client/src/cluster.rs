@@ -60,7 +60,7 @@ pub enum ClusterType {
 /// When Palette applies a profile change. Mirrors `v1SpcApplySettings.actionType`.
 #[open_enum]
 pub enum ApplyAction {
-    /// Apply the change immediately.
+    /// Download and install the cluster profile change immediately.
     Now = "DownloadAndInstall",
     /// Defer the change until you explicitly apply it.
     Later = "DownloadAndInstallLater",
@@ -240,7 +240,7 @@ pub struct ApplyStatus {
 /// A load balancer service on a cluster. Mirrors `v1LoadBalancerService`.
 #[model]
 pub struct LoadBalancerService {
-    /// The name of the service.
+    /// The name of the Kubernetes load balancer service.
     pub name: String,
     /// The hostname or IP address of the service.
     pub host: String,
@@ -251,7 +251,7 @@ pub struct LoadBalancerService {
 /// A port that a service exposes. Mirrors `v1ServicePort`.
 #[model]
 pub struct ServicePort {
-    /// The port number.
+    /// The port on which the service listens.
     pub port: u16,
     /// The protocol of the port, such as TCP.
     pub protocol: String,
@@ -260,18 +260,18 @@ pub struct ServicePort {
 /// An entry in a cluster's upgrade history. Mirrors `v1Upgrades`.
 #[model]
 pub struct Upgrade {
-    /// The reasons for the upgrade.
+    /// The reasons why the cluster was upgraded.
     pub reason: Vec<String>,
-    /// When the upgrade happened.
+    /// When the cluster was upgraded.
     pub timestamp: Option<Timestamp>,
 }
 
 /// A service that an add-on exposes. Mirrors `v1SpectroClusterAddOnService`.
 #[model]
 pub struct AddOnService {
-    /// The endpoint of the service.
+    /// The endpoint of the add-on service.
     pub endpoint: String,
-    /// The name of the service.
+    /// The name of the add-on service.
     pub name: String,
 }
 
@@ -296,7 +296,7 @@ pub struct ClusterProfileStatusSummary {
 /// A reference to the cluster template that a cluster was created from. Mirrors `v1SpectroClusterTemplateRef`.
 #[model(names(crate::ClusterTemplate))]
 pub struct TemplateReference {
-    /// The UID of the project.
+    /// The UID of the cluster template's project.
     pub project_uid: String,
     /// The UID of the cluster template.
     pub uid: String,

@@ -132,14 +132,14 @@ pub struct ClusterGroupHost {
 /// The resource limits for a virtual cluster. Mirrors `v1ClusterGroupLimitConfig`.
 #[model]
 pub struct ClusterGroupLimits {
-    /// The CPU limit, in millicores.
+    /// The CPU limit for each virtual cluster, in millicores.
     pub cpu_milli_core: i64,
-    /// The memory limit, in MiB.
+    /// The memory limit for each virtual cluster, in MiB.
     #[wire("memoryMiB")]
     pub memory_mib: i64,
     /// The oversubscription of the host clusters, in percent.
     pub over_subscription: i64,
-    /// The storage limit, in GiB.
+    /// The storage limit for each virtual cluster, in GiB.
     #[wire("storageGiB")]
     pub storage_gib: i64,
 }
@@ -224,14 +224,14 @@ pub struct UpdateClusterGroup {
 /// A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`.
 #[options]
 pub struct ClusterGroupHostOptions {
-    /// The UID of the cluster.
+    /// The UID of the host cluster.
     #[of(Cluster)]
     #[wire("clusterUid")]
     pub uid: String,
     /// The ingress hostname, such as `*.dev.example.com`.
     #[wire("endpointConfig/ingressConfig/host")]
     pub ingress_host: Option<String>,
-    /// The ingress port.
+    /// The port of the host cluster's ingress.
     #[wire("endpointConfig/ingressConfig/port")]
     pub ingress_port: Option<u32>,
     /// The external IP addresses of the load balancer.

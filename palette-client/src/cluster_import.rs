@@ -21,13 +21,13 @@ pub enum ImportMode {
 /// `v1SpectroGenericClusterImportEntity`.
 #[options]
 pub struct ImportOptions {
-    /// The annotations of the cluster.
+    /// The annotations to set on the imported cluster.
     #[wire("metadata/annotations")]
     pub annotations: BTreeMap<String, String>,
     /// The labels of the cluster. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The name of the cluster.
+    /// The name to give the imported cluster in Palette.
     #[wire("metadata/name")]
     pub name: String,
     /// The level of access that Palette has. Default: Palette manages the cluster.

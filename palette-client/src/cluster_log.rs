@@ -52,7 +52,7 @@ pub struct LogRequest {
 /// The cluster and log file of a log collection request. Mirrors `v1ClusterLogFetcherSpec`.
 #[model]
 pub struct LogRequestSpec {
-    /// The UID of the cluster.
+    /// The UID of the cluster whose logs are collected.
     pub cluster_uid: String,
     /// The collected log file.
     #[wire("log")]

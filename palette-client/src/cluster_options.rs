@@ -104,10 +104,10 @@ pub struct ClusterOptions {
     /// The settings for hosting virtual clusters on this cluster.
     #[wire("spec/clusterConfig/hostClusterConfig")]
     pub host_cluster: Option<HostClusterOptions>,
-    /// The OpenShift or HyperShift settings.
+    /// The cluster's OpenShift or HyperShift settings.
     #[wire("spec/clusterConfig/hyperShiftConfig")]
     pub hyper_shift: Option<HyperShiftOptions>,
-    /// The resource quotas for namespaces.
+    /// The resource quotas for the cluster's namespaces.
     #[wire("spec/clusterConfig/resources/namespaces")]
     pub namespaces: Vec<NamespaceOptions>,
     /// The Kubernetes role bindings to create on the cluster.
@@ -139,22 +139,22 @@ impl ClusterOptions {
 /// The geographic location of a cluster. Mirrors `v1ClusterLocation`.
 #[options]
 pub struct Location {
-    /// The country code.
+    /// The code of the country where the cluster is located.
     #[wire("countryCode")]
     pub country_code: Option<String>,
-    /// The country name.
+    /// The name of the country where the cluster is located.
     #[wire("countryName")]
     pub country_name: Option<String>,
-    /// The region code.
+    /// The code of the geographic region where the cluster is located.
     #[wire("regionCode")]
     pub region_code: Option<String>,
-    /// The region name.
+    /// The name of the geographic region where the cluster is located.
     #[wire("regionName")]
     pub region_name: Option<String>,
-    /// The latitude, in degrees.
+    /// The latitude of the cluster's location, in degrees.
     #[wire("geoLoc/latitude")]
     pub latitude: Option<f64>,
-    /// The longitude, in degrees.
+    /// The longitude of the cluster's location, in degrees.
     #[wire("geoLoc/longitude")]
     pub longitude: Option<f64>,
 }
@@ -162,9 +162,9 @@ pub struct Location {
 /// How virtual clusters are exposed on their host cluster. Mirrors `v1HostClusterEndpoint.type`.
 #[open_enum]
 pub enum HostEndpointType {
-    /// Exposed through an ingress.
+    /// The host cluster exposes its virtual clusters through an ingress.
     Ingress = "Ingress",
-    /// Exposed through a load balancer.
+    /// The host cluster exposes its virtual clusters through a load balancer.
     LoadBalancer = "LoadBalancer",
 }
 
@@ -177,10 +177,10 @@ pub struct HostClusterOptions {
     /// How virtual clusters are exposed: through an ingress or a load balancer.
     #[wire("clusterEndpoint/type")]
     pub endpoint_type: Option<HostEndpointType>,
-    /// The ingress hostname.
+    /// The hostname of the ingress that exposes the virtual clusters.
     #[wire("clusterEndpoint/config/ingressConfig/host")]
     pub ingress_host: Option<String>,
-    /// The ingress port.
+    /// The port of the ingress that exposes the virtual clusters.
     #[wire("clusterEndpoint/config/ingressConfig/port")]
     pub ingress_port: Option<u32>,
     /// The external IP addresses of the load balancer.
@@ -224,10 +224,10 @@ pub struct NamespaceOptions {
     /// Whether the name is a regular expression.
     #[wire("spec/isRegex")]
     pub is_regex: bool,
-    /// Maximum number of CPU cores.
+    /// Maximum number of CPU cores that the namespace can use.
     #[wire("spec/resourceAllocation/cpuCores")]
     pub cpu_cores: Option<f64>,
-    /// Maximum memory, in MiB.
+    /// Maximum memory that the namespace can use, in MiB.
     #[wire("spec/resourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
     /// Maximum number of GPUs. -1 means no limit.
@@ -258,9 +258,9 @@ pub enum BindingType {
 /// The kind of a Kubernetes role. Mirrors `v1ClusterRoleRef.kind`.
 #[open_enum]
 pub enum RoleKind {
-    /// A namespaced role.
+    /// A Kubernetes Role, which applies in one namespace.
     Role = "Role",
-    /// A cluster-wide role.
+    /// A Kubernetes ClusterRole, which is not tied to a namespace.
     ClusterRole = "ClusterRole",
 }
 
@@ -286,7 +286,7 @@ pub struct RoleBindingOptions {
     /// The kind of role: `Role` or `ClusterRole`.
     #[wire("role/kind")]
     pub role_kind: Option<RoleKind>,
-    /// The role's name.
+    /// The name of the Kubernetes role to grant.
     #[wire("role/name")]
     pub role_name: Option<String>,
     /// The users, groups and service accounts that are granted the role.

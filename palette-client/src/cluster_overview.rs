@@ -72,9 +72,9 @@ pub struct CloudConfigSummary {
 pub struct NodePoolSummary {
     /// Whether this is the control plane pool.
     pub is_control_plane: bool,
-    /// The desired number of nodes.
+    /// The desired number of nodes in the pool.
     pub size: u32,
-    /// The number of healthy nodes.
+    /// The number of healthy nodes in the pool.
     pub healthy: u32,
     /// The number of nodes in maintenance mode.
     pub maintenance_mode: u32,
@@ -90,9 +90,9 @@ pub struct NodePoolSummary {
 /// A summary of a profile that is attached to a cluster. Mirrors `v1ClusterProfileTemplateMeta`.
 #[model(names(crate::ClusterProfile))]
 pub struct ProfileSummary {
-    /// The UID of the profile.
+    /// The UID of the cluster profile.
     pub uid: String,
-    /// The name of the profile.
+    /// The name of the cluster profile.
     pub name: String,
     /// The profile type, such as `cluster`, `infra` or `add-on`.
     #[wire("type")]
@@ -157,7 +157,7 @@ pub struct ClusterOverviewStatus {
 /// The Kubernetes version of a cluster and the availability of its kubeconfigs. Mirrors `v1KubeMeta`.
 #[model]
 pub struct KubeMeta {
-    /// The Kubernetes version.
+    /// The cluster's Kubernetes version.
     pub kubernetes_version: String,
     /// Whether the admin kubeconfig is available.
     pub has_kube_config: bool,
@@ -256,15 +256,15 @@ pub struct HostClusterSummary {
 /// The geographic location in a cluster summary. Mirrors `v1ClusterMetaSpecLocation`.
 #[model]
 pub struct ClusterCoordinates {
-    /// Latitude and longitude, in degrees.
+    /// The cluster's latitude and longitude, in degrees.
     pub coordinates: Vec<f64>,
-    /// The country code.
+    /// The code of the country where the cluster is located.
     pub country_code: String,
-    /// The country name.
+    /// The name of the country where the cluster is located.
     pub country_name: String,
-    /// The region code.
+    /// The code of the geographic region where the cluster is located.
     pub region_code: String,
-    /// The region name.
+    /// The name of the geographic region where the cluster is located.
     pub region_name: String,
 }
 
@@ -282,7 +282,7 @@ pub struct ClusterImport {
 /// The FIPS compliance of a cluster or profile. Mirrors `v1ClusterFips`.
 #[model]
 pub struct ClusterFips {
-    /// The level of FIPS compliance.
+    /// The cluster's level of FIPS compliance.
     pub mode: Option<FipsMode>,
 }
 
@@ -302,9 +302,9 @@ pub enum FipsMode {
 /// The CPU and memory usage of a cluster. Mirrors `v1SpectroClusterMetrics`.
 #[model]
 pub struct ClusterMetrics {
-    /// The CPU usage.
+    /// The cluster's CPU usage.
     pub cpu: Option<ResourceMetrics>,
-    /// The memory usage.
+    /// The cluster's memory usage.
     pub memory: Option<ResourceMetrics>,
 }
 
@@ -317,31 +317,31 @@ pub struct ResourceMetrics {
     pub limit: f64,
     /// The total of the resource requests.
     pub request: f64,
-    /// The total capacity.
+    /// The cluster's total CPU or memory capacity, in `unit`.
     pub total: f64,
-    /// The unit of the values.
+    /// The unit in which the CPU or memory figures are given.
     pub unit: String,
-    /// The amount in use.
+    /// The amount of CPU or memory in use, in `unit`.
     pub usage: f64,
 }
 
 /// The cost of a resource. Mirrors `v1ResourceCost`.
 #[model]
 pub struct ResourceCost {
-    /// The cloud infrastructure cost.
+    /// The cost of the cluster's cloud infrastructure.
     pub cloud: Option<CloudCost>,
-    /// The total cost, per hour.
+    /// The cluster's total cost per hour.
     pub total: f64,
 }
 
 /// A cloud infrastructure cost, split into compute and storage. Mirrors `v1CloudCost`.
 #[model]
 pub struct CloudCost {
-    /// The compute cost, per hour.
+    /// The cluster's compute cost per hour.
     pub compute: f64,
-    /// The storage cost, per hour.
+    /// The cluster's storage cost per hour.
     pub storage: f64,
-    /// The total cost, per hour.
+    /// The cluster's total cloud cost per hour.
     pub total: f64,
 }
 
@@ -365,7 +365,7 @@ pub struct VirtualClusters {
 /// The pause status of a virtual cluster. Mirrors `v1LifecycleStatus`.
 #[model]
 pub struct LifecycleStatus {
-    /// A human-readable message with details.
+    /// A human-readable message about the cluster's lifecycle status.
     #[wire("msg")]
     pub message: String,
     /// The lifecycle state: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`.

@@ -23,7 +23,7 @@ pub enum ProfileType {
     Cluster = "cluster",
     /// An infrastructure profile, with the OS, Kubernetes, network and storage layers.
     Infra = "infra",
-    /// An add-on profile.
+    /// A profile that adds applications or services to a cluster.
     AddOn = "add-on",
     /// A profile that Palette itself uses.
     System = "system",
@@ -53,7 +53,7 @@ pub struct ClusterProfileSpec {
     pub versions: Vec<ClusterProfileVersion>,
     /// The published content, which clusters use.
     pub published: Option<ClusterProfileTemplate>,
-    /// The unpublished draft.
+    /// The unpublished draft of the cluster profile.
     pub draft: Option<ClusterProfileTemplate>,
 }
 
@@ -116,9 +116,9 @@ pub struct ClusterProfileStatus {
 pub struct ProfilePacks {
     /// The number of packs that were deleted from their registry.
     pub deleted: f64,
-    /// The number of deprecated packs.
+    /// The number of deprecated packs in the profile.
     pub deprecated: f64,
-    /// The number of disabled packs.
+    /// The number of disabled packs in the profile.
     pub disabled: f64,
 }
 
@@ -188,7 +188,7 @@ impl ProfileOptions {
 /// The value of a profile variable on a cluster. Mirrors `v1SpectroClusterVariable`.
 #[options]
 pub struct Variable {
-    /// The name of the variable.
+    /// The name of the profile variable.
     pub name: String,
     /// The value of the variable on this cluster.
     pub value: Option<String>,
@@ -265,7 +265,7 @@ pub struct ProfilePackOptions {
     pub manifests: Vec<NewManifestOptions>,
     /// The name of the pack, such as `kubernetes`.
     pub name: String,
-    /// The UID of the registry.
+    /// The UID of the registry that provides the pack.
     #[wire("registryUid")]
     pub registry_uid: Option<String>,
     /// The version tag, such as `1.30.x`. A tag can point to newer versions over time.
@@ -348,14 +348,14 @@ pub struct CopyProfileOptions {
 /// The scope that a resource or role belongs to. Mirrors `v1Scope`.
 #[open_enum]
 pub enum Scope {
-    /// The whole Palette installation.
+    /// The scope that covers the whole Palette installation.
     System = "system",
     /// The tenant, across all of its projects.
     Tenant = "tenant",
-    /// A single project.
+    /// The scope that covers a single project.
     #[default]
     Project = "project",
-    /// Individual resources.
+    /// The scope that covers individual resources.
     Resource = "resource",
 }
 
@@ -389,7 +389,7 @@ pub struct Manifest {
 /// The draft and published content of a manifest. Mirrors `v1ManifestSpec`.
 #[model]
 pub struct ManifestSpec {
-    /// The unpublished draft.
+    /// The unpublished draft of the manifest.
     pub draft: Option<ManifestContent>,
     /// The published content, which clusters use.
     pub published: Option<ManifestContent>,
@@ -413,7 +413,7 @@ pub struct BulkDeletion {
     pub failures: Vec<DeletionFailure>,
     /// Whether the deletion succeeded.
     pub is_succeeded: bool,
-    /// A human-readable message with details.
+    /// A human-readable message about the result of the bulk deletion.
     pub message: String,
 }
 
@@ -423,9 +423,9 @@ pub struct DeletionFailure {
     /// The reason why the resource was not deleted.
     #[wire("errMsg")]
     pub message: String,
-    /// The name of the resource.
+    /// The name of the resource that could not be deleted.
     pub name: String,
-    /// The UID of the resource.
+    /// The UID of the resource that could not be deleted.
     pub uid: String,
 }
 

@@ -27,7 +27,7 @@ pub struct ClusterSettings {
     /// The settings for hosting virtual clusters on this cluster.
     #[wire("hostClusterConfig")]
     pub host_cluster: Option<HostClusterOptions>,
-    /// The OpenShift or HyperShift settings.
+    /// The cluster's OpenShift or HyperShift settings.
     #[wire("hyperShiftConfig")]
     pub hyper_shift: Option<HyperShiftOptions>,
     /// Whether Palette's management of the cluster is paused.
@@ -38,10 +38,10 @@ pub struct ClusterSettings {
     /// The OS patching schedule for the nodes.
     #[wire("machineManagementConfig/osPatchConfig")]
     pub os_patch_policy: Option<OsPatchPolicy>,
-    /// The resource quotas for namespaces.
+    /// The resource quotas for the cluster's namespaces.
     #[wire("resources/namespaces")]
     pub namespaces: Vec<NamespaceOptions>,
-    /// The Kubernetes role bindings.
+    /// The cluster's Kubernetes role bindings.
     #[wire("resources/rbacs")]
     pub rbacs: Vec<RbacOptions>,
     /// The time zone, such as `Europe/Berlin`.
@@ -71,7 +71,7 @@ pub struct ClusterConfig {
     /// The settings for hybrid node pools, whose nodes are provided by other clusters.
     #[wire("hybridClusterConfig")]
     pub hybrid: Option<HybridConfig>,
-    /// The OpenShift or HyperShift settings.
+    /// The cluster's OpenShift or HyperShift settings.
     #[wire("hyperShiftConfig")]
     pub hyper_shift: Option<HyperShift>,
     /// Shows whether Palette's management of the cluster is paused.
@@ -132,10 +132,10 @@ pub struct HostClusterEndpoint {
 /// The ingress or load balancer settings that expose virtual clusters. Mirrors `v1HostClusterEndpointConfig`.
 #[model]
 pub struct HostClusterEndpointConfig {
-    /// The ingress settings.
+    /// The settings of the ingress that exposes virtual clusters.
     #[wire("ingressConfig")]
     pub ingress: Option<Ingress>,
-    /// The load balancer settings.
+    /// The settings of the load balancer that exposes virtual clusters.
     #[wire("loadBalancerConfig")]
     pub load_balancer: Option<LoadBalancer>,
 }
@@ -143,9 +143,9 @@ pub struct HostClusterEndpointConfig {
 /// An ingress that exposes virtual clusters. Mirrors `v1IngressConfig`.
 #[model]
 pub struct Ingress {
-    /// The ingress hostname.
+    /// The hostname of the ingress that exposes virtual clusters.
     pub host: String,
-    /// The ingress port.
+    /// The port of the ingress that exposes virtual clusters.
     pub port: u32,
 }
 
@@ -240,25 +240,25 @@ pub struct OsPatchConfig {
 /// The geographic location of a cluster. Mirrors `v1ClusterLocation`.
 #[model]
 pub struct ClusterLocation {
-    /// The country code.
+    /// The code of the country where the cluster is located.
     pub country_code: String,
-    /// The country name.
+    /// The name of the country where the cluster is located.
     pub country_name: String,
-    /// The latitude and longitude.
+    /// The cluster's latitude and longitude.
     #[wire("geoLoc")]
     pub coordinates: Option<Coordinates>,
-    /// The region code.
+    /// The code of the geographic region where the cluster is located.
     pub region_code: String,
-    /// The region name.
+    /// The name of the geographic region where the cluster is located.
     pub region_name: String,
 }
 
 /// A geographic position, as latitude and longitude. Mirrors `v1GeolocationLatlong`.
 #[model]
 pub struct Coordinates {
-    /// The latitude, in degrees.
+    /// The latitude of the cluster's location, in degrees.
     pub latitude: f64,
-    /// The longitude, in degrees.
+    /// The longitude of the cluster's location, in degrees.
     pub longitude: f64,
 }
 
@@ -266,9 +266,9 @@ pub struct Coordinates {
 /// `v1ClusterUpgradeSettingsEntity.spectroComponents`.
 #[open_enum]
 pub enum ComponentUpgrades {
-    /// Automatic upgrades are paused.
+    /// Automatic upgrades of Palette's components are paused.
     Locked = "lock",
-    /// Automatic upgrades are enabled.
+    /// Automatic upgrades of Palette's components are enabled.
     Unlocked = "unlock",
 }
 

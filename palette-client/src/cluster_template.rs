@@ -72,9 +72,9 @@ pub struct ClusterTemplateSpec {
 /// A cluster that uses a cluster template. Mirrors `v1ClusterTemplateSpcRef`.
 #[model]
 pub struct TemplateCluster {
-    /// The UID of the cluster.
+    /// The UID of a cluster that uses the template.
     pub cluster_uid: String,
-    /// The name of the cluster.
+    /// The name of a cluster that uses the template.
     pub name: String,
 }
 
@@ -83,14 +83,14 @@ pub struct TemplateCluster {
 pub struct TemplatePolicy {
     /// The kind of policy, such as `maintenance`.
     pub kind: String,
-    /// The UID of the policy.
+    /// The UID of the policy that the template uses.
     pub uid: String,
 }
 
 /// A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`.
 #[model(key = "uid", names(ClusterProfile))]
 pub struct TemplateProfile {
-    /// The UID of the profile.
+    /// The UID of the cluster profile.
     pub uid: String,
     /// The variables of the profile.
     pub variables: Vec<TemplateVariable>,
@@ -100,7 +100,7 @@ pub struct TemplateProfile {
 /// `v1ClusterTemplateVariable.assignStrategy`.
 #[open_enum]
 pub enum AssignStrategy {
-    /// All clusters share one value.
+    /// All of the template's clusters use the same value for the variable.
     All = "all",
     /// Each cluster has its own value.
     Cluster = "cluster",
@@ -111,7 +111,7 @@ pub enum AssignStrategy {
 pub struct TemplateVariable {
     /// Whether all clusters share one value or each cluster has its own.
     pub assign_strategy: Option<AssignStrategy>,
-    /// The value for each cluster.
+    /// The variable's value for each cluster.
     pub clusters: Vec<TemplateClusterValue>,
     /// The name of the variable.
     pub name: String,
@@ -122,9 +122,9 @@ pub struct TemplateVariable {
 /// The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`.
 #[model]
 pub struct TemplateClusterValue {
-    /// The UID of the cluster.
+    /// The UID of the cluster that the variable's value applies to.
     pub uid: String,
-    /// The value of the variable.
+    /// The variable's value for this cluster.
     pub value: String,
 }
 
@@ -135,7 +135,7 @@ pub struct ClusterTemplateStatus {
     pub cluster_status_counts: Option<TemplateProgress>,
     /// The number of variables with and without a value.
     pub cluster_variables: Option<TemplateVariables>,
-    /// The next maintenance window.
+    /// The template's next maintenance window.
     pub maintenance: Option<TemplateMaintenance>,
     /// The rollout state: `Pending`, `Applied`, `Failed` or `PartiallyApplied`.
     pub state: String,
@@ -201,11 +201,11 @@ pub struct ClusterTemplateSummarySpec {
 /// The name and UID of a cluster that uses a template. Mirrors `v1ClusterTemplateSpectroClusterMeta`.
 #[model(key = "uid", names(Cluster))]
 pub struct TemplateClusterName {
-    /// The name of the cluster.
+    /// The name of a cluster that uses the template.
     pub name: String,
-    /// The UID of the project.
+    /// The UID of the cluster's project.
     pub project_uid: String,
-    /// The UID of the cluster.
+    /// The UID of a cluster that uses the template.
     pub uid: String,
 }
 
@@ -246,7 +246,7 @@ pub struct ClusterTemplateOptions {
 pub struct TemplatePolicyOptions {
     /// The kind of policy: `maintenance`.
     pub kind: Option<String>,
-    /// The UID of the policy.
+    /// The UID of the policy that the template uses.
     #[of(MaintenancePolicy)]
     pub uid: String,
 }
@@ -254,7 +254,7 @@ pub struct TemplatePolicyOptions {
 /// A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`.
 #[options]
 pub struct TemplateProfileOptions {
-    /// The UID of the profile.
+    /// The UID of the cluster profile.
     #[of(ClusterProfile)]
     pub uid: String,
     /// The variables of the profile.
@@ -267,7 +267,7 @@ pub struct TemplateVariableOptions {
     /// Whether all clusters share one value or each cluster has its own.
     #[wire("assignStrategy")]
     pub assign_strategy: Option<AssignStrategy>,
-    /// The value for each cluster.
+    /// The variable's value for each cluster.
     pub clusters: Vec<TemplateValueOptions>,
     /// The name of the variable.
     pub name: String,
@@ -278,10 +278,10 @@ pub struct TemplateVariableOptions {
 /// The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`.
 #[options]
 pub struct TemplateValueOptions {
-    /// The UID of the cluster.
+    /// The UID of the cluster that the variable's value applies to.
     #[of(Cluster)]
     pub uid: String,
-    /// The value of the variable.
+    /// The variable's value for this cluster.
     pub value: String,
 }
 
@@ -322,7 +322,7 @@ whole_list!(variables);
 /// The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`.
 #[options(finish = variables)]
 pub struct ProfileClusterValues {
-    /// The UID of the profile.
+    /// The UID of the cluster profile.
     #[of(ClusterProfile)]
     pub uid: String,
     /// The variables of the profile.
@@ -334,7 +334,7 @@ whole_list!(clusters);
 /// The per-cluster values for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`.
 #[options(finish = clusters)]
 pub struct VariableClusterValues {
-    /// The value for each cluster.
+    /// The variable's value for each cluster.
     pub clusters: Vec<TemplateValueOptions>,
     /// The name of the variable.
     pub name: String,

@@ -37,14 +37,14 @@ pub struct ClusterProblem {
     pub subject: String,
     /// A short machine-readable code for the problem.
     pub code: String,
-    /// A human-readable message with details.
+    /// A human-readable description of the problem with the cluster.
     pub message: String,
 }
 
 /// The result of validating one profile. Mirrors `v1SpectroClusterProfileValidatorResponse`.
 #[model]
 pub struct ProfileValidation {
-    /// The UID of the profile.
+    /// The UID of the cluster profile that was validated.
     pub uid: String,
     /// The validation results for the profile's packs.
     pub packs: ConstraintResults,
@@ -73,6 +73,6 @@ pub struct ConstraintResult {
 pub struct ConstraintError {
     /// A short machine-readable code for the error.
     pub code: String,
-    /// A human-readable message with details.
+    /// A human-readable description of the validation error.
     pub message: String,
 }

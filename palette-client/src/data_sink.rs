@@ -28,7 +28,7 @@ pub struct DataSinkSpec {
 /// The type of an audit log destination. Mirrors `v1DataSinkableSpec.type`.
 #[open_enum]
 pub enum AuditSinkType {
-    /// AWS CloudWatch.
+    /// Sends audit logs to AWS CloudWatch.
     CloudWatch = "cloudwatch",
 }
 
@@ -37,7 +37,7 @@ pub enum AuditSinkType {
 pub struct AuditSink {
     /// The AWS CloudWatch log that receives the audit log.
     pub cloud_watch: Option<CloudWatch>,
-    /// The type of the destination.
+    /// The type of service that receives the audit logs.
     #[wire("type")]
     pub kind: Option<AuditSinkType>,
 }
@@ -45,26 +45,26 @@ pub struct AuditSink {
 /// An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`.
 #[model]
 pub struct CloudWatch {
-    /// The AWS credentials.
+    /// The AWS credentials for writing to CloudWatch.
     pub credentials: Option<AwsAccount>,
-    /// The CloudWatch log group.
+    /// The CloudWatch log group that receives the audit logs.
     pub group: String,
-    /// The AWS region.
+    /// The AWS region of the CloudWatch log group.
     pub region: String,
-    /// The CloudWatch log stream.
+    /// The CloudWatch log stream that receives the audit logs.
     pub stream: String,
 }
 
 /// An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`.
 #[options]
 pub struct CloudWatchOptions {
-    /// The AWS credentials.
+    /// The AWS credentials for writing to CloudWatch.
     pub credentials: AwsCredentials,
-    /// The CloudWatch log group.
+    /// The CloudWatch log group that receives the audit logs.
     pub group: String,
-    /// The AWS region.
+    /// The AWS region of the CloudWatch log group.
     pub region: String,
-    /// The CloudWatch log stream.
+    /// The CloudWatch log stream that receives the audit logs.
     pub stream: Option<String>,
 }
 

@@ -10,30 +10,30 @@ use crate::TenantSettings;
 /// The resource quota for each user's virtual clusters. Mirrors `v1DeveloperCredit`.
 #[model]
 pub struct DeveloperCredit {
-    /// Maximum number of CPU cores.
+    /// Maximum number of CPU cores for a developer's virtual clusters.
     pub cpu: f64,
-    /// Maximum memory, in GiB.
+    /// Maximum memory for a developer's virtual clusters, in GiB.
     #[wire("memoryGiB")]
     pub memory_gib: f64,
-    /// Maximum storage, in GiB.
+    /// Maximum storage for a developer's virtual clusters, in GiB.
     #[wire("storageGiB")]
     pub storage_gib: i64,
-    /// Maximum number of virtual clusters.
+    /// Maximum number of virtual clusters for each developer.
     pub virtual_clusters_limit: f64,
 }
 
 /// The resource quota for each user's virtual clusters. Mirrors `v1DeveloperCredit`.
 #[options]
 pub struct DeveloperCreditOptions {
-    /// Maximum number of CPU cores.
+    /// Maximum number of CPU cores for a developer's virtual clusters.
     pub cpu: u32,
-    /// Maximum memory, in GiB.
+    /// Maximum memory for a developer's virtual clusters, in GiB.
     #[wire("memoryGiB")]
     pub memory_gib: u32,
-    /// Maximum storage, in GiB.
+    /// Maximum storage for a developer's virtual clusters, in GiB.
     #[wire("storageGiB")]
     pub storage_gib: u32,
-    /// Maximum number of virtual clusters.
+    /// Maximum number of virtual clusters for each developer.
     #[wire("virtualClustersLimit")]
     pub virtual_clusters_limit: u32,
 }

@@ -31,9 +31,9 @@ pub struct EcrRegistrySpec {
     pub base_content_path: String,
     /// Whether the registry contains the manifest of Spectro Cloud's packs.
     pub contains_spectro_manifest: bool,
-    /// The AWS credentials.
+    /// The AWS credentials for accessing the ECR registry.
     pub credentials: Option<AwsAccount>,
-    /// The default AWS region.
+    /// The default AWS region of the ECR registry.
     pub default_region: String,
     /// The endpoint URL of the registry.
     pub endpoint: String,
@@ -69,10 +69,10 @@ pub struct EcrRegistryOptions {
     /// Whether the registry contains the manifest of Spectro Cloud's packs.
     #[wire("spec/containsSpectroManifest")]
     pub contains_spectro_manifest: Option<bool>,
-    /// The AWS credentials.
+    /// The AWS credentials for accessing the ECR registry.
     #[wire("spec/credentials")]
     pub credentials: Option<AwsCredentials>,
-    /// The default AWS region.
+    /// The default AWS region of the ECR registry.
     #[wire("spec/defaultRegion")]
     pub default_region: Option<String>,
     /// The endpoint URL of the registry.
@@ -116,9 +116,9 @@ pub struct EcrRegistryCheck {
     /// Whether the registry contains the manifest of Spectro Cloud's packs.
     #[wire("containsSpectroManifest")]
     pub contains_spectro_manifest: Option<bool>,
-    /// The AWS credentials.
+    /// The AWS credentials for accessing the ECR registry.
     pub credentials: Option<AwsCredentials>,
-    /// The default AWS region.
+    /// The default AWS region of the ECR registry.
     #[wire("defaultRegion")]
     pub default_region: Option<String>,
     /// The endpoint URL of the registry.

@@ -32,7 +32,7 @@ pub struct Event {
     pub severity: String,
     /// A short machine-readable reason for the event.
     pub reason: String,
-    /// A human-readable message with details.
+    /// A human-readable description of the event.
     pub message: String,
     /// The object that the event is about.
     pub involved_object: Option<Reference>,

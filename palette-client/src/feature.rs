@@ -7,7 +7,7 @@ use sdk_transport::{Error, ErrorKind, Observation, definition::model};
 pub struct Actor {
     /// The type of actor: `user` or `system`.
     pub actor_type: String,
-    /// The UID of the actor.
+    /// The UID of the user or service that started the operation.
     pub uid: String,
 }
 

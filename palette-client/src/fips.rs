@@ -10,16 +10,16 @@ use crate::TenantSettings;
 /// Whether a feature that is not FIPS-compliant is allowed. Mirrors `v1NonFipsConfig.mode`.
 #[open_enum]
 pub enum NonFipsMode {
-    /// Non-FIPS use is allowed.
+    /// Components that are not FIPS-compliant are allowed.
     Enabled = "nonFipsEnabled",
-    /// Non-FIPS use is not allowed.
+    /// Components that are not FIPS-compliant are not allowed.
     Disabled = "nonFipsDisabled",
 }
 
 /// The non-FIPS setting for one category of features. Mirrors `v1NonFipsConfig`.
 #[model]
 pub struct NonFipsSetting {
-    /// Whether non-FIPS use is allowed.
+    /// Whether components that are not FIPS-compliant are allowed.
     pub mode: Option<NonFipsMode>,
 }
 

@@ -120,7 +120,7 @@ pub struct UpdateGatewayAccount {
 /// The configuration of the cluster that a gateway runs on. Mirrors `v1OverlordMaasCloudConfig`.
 #[options]
 pub struct GatewayConfigOptions {
-    /// The MAAS DNS domain.
+    /// The MAAS DNS domain of the gateway's machines.
     #[wire("clusterConfig/domain")]
     pub domain: String,
     /// Whether to set up the nodes as hosts for LXD virtual machines.

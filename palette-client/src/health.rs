@@ -10,7 +10,7 @@ use crate::Reference;
 pub struct Health {
     /// The health state: `Healthy` or `UnHealthy`, in varying capitalization. Absent during provisioning.
     pub state: String,
-    /// The problems that affect health.
+    /// The problems that affect the cluster's health.
     pub conditions: Vec<HealthCondition>,
     /// When the Palette agent last sent a heartbeat.
     pub last_heart_beat_timestamp: Option<Timestamp>,
@@ -28,10 +28,10 @@ impl Health {
 /// A problem that affects the health of a cluster or gateway. Mirrors `v1SpectroClusterHealthCondition`.
 #[model]
 pub struct HealthCondition {
-    /// The type of the problem.
+    /// The type of the health problem.
     #[wire("type")]
     pub kind: String,
-    /// A human-readable message with details.
+    /// A human-readable description of the health problem.
     pub message: String,
     /// The object that has the problem.
     pub related_object: Option<Reference>,

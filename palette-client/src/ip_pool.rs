@@ -25,7 +25,7 @@ pub struct IpPool {
 pub struct IpPoolSpec {
     /// The address range and network settings of the pool.
     pub pool: Option<IpRange>,
-    /// The UID of the gateway.
+    /// The UID of the Private Cloud Gateway that owns the IP pool.
     #[wire("priavetGatewayUid")]
     pub gateway_uid: String,
     /// Whether the IP pool is restricted to a single cluster.

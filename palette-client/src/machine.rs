@@ -66,7 +66,7 @@ pub struct MachineSpec {
 /// A network interface of a machine. Mirrors `v1MaasNic`.
 #[model]
 pub struct MachineNic {
-    /// The index of the interface.
+    /// The index of the machine's network interface.
     pub index: i32,
     /// The private IP addresses of the interface.
     #[wire("privateIPs")]
@@ -95,7 +95,7 @@ pub struct MachineStatus {
 /// An IP address of a machine. Mirrors `v1MachineAddress`.
 #[model]
 pub struct MachineAddress {
-    /// The IP address.
+    /// An IP address of the machine.
     pub address: String,
     /// The address type: `InternalIP` or `ExternalIP`.
     #[wire("type")]
@@ -107,7 +107,7 @@ pub struct MachineAddress {
 pub struct MachineHealth {
     /// The health state of the node, as a free-form string from Palette.
     pub state: String,
-    /// The node's conditions.
+    /// The Kubernetes conditions of the node.
     pub conditions: Vec<MachineHealthCondition>,
     /// When the node last sent a heartbeat.
     pub last_heart_beat_timestamp: Option<Timestamp>,
@@ -123,18 +123,18 @@ pub struct MachineHealthCondition {
     pub status: String,
     /// A short machine-readable reason for the condition.
     pub reason: String,
-    /// A human-readable message with details.
+    /// A human-readable message about the node's health condition.
     pub message: String,
 }
 
 /// The status of a cordon or uncordon operation on a node. Mirrors `v1MachineMaintenanceStatus`.
 #[model]
 pub struct MaintenanceStatus {
-    /// The operation: `cordon` or `uncordon`.
+    /// The maintenance operation on the node: `cordon` or `uncordon`.
     pub action: String,
     /// The state of the operation: `Initiated`, `InProgress`, `Completed` or `Failed`.
     pub state: String,
-    /// A human-readable message with details.
+    /// A human-readable message about the node's maintenance status.
     pub message: String,
 }
 
@@ -249,7 +249,7 @@ pub enum MaintenanceAction {
 /// The UIDs of the machines in one node pool. Mirrors `v1MachineUids`.
 #[model]
 pub struct PoolMachines {
-    /// The UIDs of the machines.
+    /// The UIDs of the machines in the node pool.
     #[wire("machineUids")]
     pub uids: Vec<String>,
 }

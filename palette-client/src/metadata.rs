@@ -111,7 +111,7 @@ pub struct Condition {
     pub status: String,
     /// A short machine-readable reason for the condition.
     pub reason: String,
-    /// A human-readable message with details.
+    /// A human-readable message about the status condition.
     pub message: String,
     /// When the condition was last checked.
     pub last_probe_time: Option<Timestamp>,

@@ -36,12 +36,12 @@ pub struct NamespaceSpec {
 /// The CPU, memory and GPU limits for a namespace. Mirrors `v1ClusterNamespaceResourceAllocation`.
 #[model]
 pub struct NamespaceResources {
-    /// Maximum number of CPU cores.
+    /// Maximum number of CPU cores that the namespace can use.
     pub cpu_cores: f64,
-    /// The GPU limit.
+    /// The limit on the GPUs that the namespace can use.
     #[wire("gpuConfig")]
     pub gpu: Option<GpuLimit>,
-    /// Maximum memory, in MiB.
+    /// Maximum memory that the namespace can use, in MiB.
     #[wire("memoryMiB")]
     pub memory_mib: f64,
 }
@@ -51,7 +51,7 @@ pub struct NamespaceResources {
 pub struct GpuLimit {
     /// Maximum number of GPUs. -1 means no limit.
     pub limit: i32,
-    /// The GPU vendor.
+    /// The vendor of the GPUs that the limit applies to.
     pub provider: String,
 }
 

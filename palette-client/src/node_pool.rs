@@ -58,7 +58,7 @@ pub enum SkipKubernetesUpgrade {
 pub struct NodePool {
     /// The name of the node pool. Unique within the cluster.
     pub name: String,
-    /// The desired number of nodes.
+    /// The desired number of nodes in the pool.
     pub size: u32,
     /// Minimum number of nodes when autoscaling.
     pub min_size: Option<u32>,
@@ -83,7 +83,7 @@ pub struct NodePool {
     pub use_lxd_vm: bool,
     /// The network settings, for nodes with static IP addresses.
     pub network: Option<NodePoolNetwork>,
-    /// The rolling update strategy.
+    /// The pool's rolling update strategy.
     pub update_strategy: Option<UpdateStrategy>,
     /// How long a new node must be ready before the next node is replaced, in seconds.
     pub node_repave_interval: Option<u32>,
@@ -113,13 +113,13 @@ pub struct NodePool {
 /// The minimum CPU, memory and disk that a machine must have. Mirrors `v1MaasInstanceType`.
 #[model]
 pub struct InstanceType {
-    /// Minimum number of CPU cores.
+    /// Minimum number of CPU cores in each machine.
     #[wire("minCPU")]
     pub min_cpu: Option<u32>,
-    /// Minimum memory, in MiB.
+    /// Minimum memory of each machine, in MiB.
     #[wire("minMemInMB")]
     pub min_memory_mib: Option<u32>,
-    /// Minimum disk size, in GiB.
+    /// Minimum disk size of each machine, in GiB.
     #[wire("minDiskSizeInGB")]
     pub min_disk_gib: Option<u32>,
 }
@@ -159,7 +159,7 @@ pub struct NodePoolProperties {
 /// The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfig`.
 #[model]
 pub struct NodePoolNetwork {
-    /// The network's name.
+    /// The name of the network that the pool's nodes use.
     pub network_name: String,
     /// The IP pool that provides the addresses.
     pub parent_pool_ref: Option<Reference>,
@@ -176,7 +176,7 @@ pub struct NetworkAddresses {
     pub gateway: String,
     /// The DNS servers for the nodes.
     pub nameserver: Option<NameServers>,
-    /// The IP address ranges.
+    /// The IP address ranges of the pool's network.
     pub pools: Vec<IpRange>,
     /// The network prefix length, such as 24.
     pub prefix: u32,
@@ -205,7 +205,7 @@ pub struct NodePoolOptions {
     /// The name of the node pool. Unique within the cluster.
     #[wire("poolConfig/name")]
     pub name: String,
-    /// The number of nodes. Required.
+    /// The number of nodes in the pool. Required.
     #[wire("poolConfig/size")]
     pub size: Option<u32>,
     /// Minimum number of nodes when autoscaling.
@@ -321,7 +321,7 @@ fn complete(given: &Map<String, Value>, body: &mut Map<String, Value>) -> Result
 /// The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfigEntity`.
 #[options]
 pub struct NodePoolNetworkOptions {
-    /// The network's name.
+    /// The name of the network that the pool's nodes use.
     #[wire("networkName")]
     pub name: String,
     /// The UID of the gateway's IP pool that provides the addresses.

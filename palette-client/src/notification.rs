@@ -23,15 +23,15 @@ pub enum NotificationType {
 /// The action that a notification requests. Mirrors `v1NotificationAction.actionType`.
 #[open_enum]
 pub enum NotificationActionType {
-    /// Update the packs.
+    /// The notification asks you to update packs.
     UpdatePacks = "NotifyActionPacksUpdate",
-    /// Update a cluster profile.
+    /// The notification asks you to update a cluster profile.
     UpdateProfile = "NotifyActionClusterProfileUpdate",
-    /// Synchronize a pack registry.
+    /// The notification asks you to synchronize a pack registry.
     UpdateRegistry = "NotifyActionPackRegistryUpdate",
-    /// Update a cluster.
+    /// The notification asks you to update a cluster.
     UpdateCluster = "NotifyActionClusterUpdate",
-    /// No action is needed.
+    /// The notification needs no action.
     None = "NotifyActionNone",
 }
 
@@ -46,7 +46,7 @@ pub struct Notification {
     pub related_object: Option<Reference>,
     /// The component that reported the notification.
     pub source: Option<NotificationSource>,
-    /// The subject of the notification.
+    /// The type of update that the notification announces.
     #[wire("type")]
     pub kind: Option<NotificationType>,
 }

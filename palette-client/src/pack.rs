@@ -18,7 +18,7 @@ pub enum PackType {
     Helm = "helm",
     /// A set of raw Kubernetes manifests.
     Manifest = "manifest",
-    /// An OCI artifact.
+    /// A pack that is stored as an OCI artifact.
     Oci = "oci",
 }
 
@@ -87,7 +87,7 @@ pub struct Pack {
     pub display_name: String,
     /// The URL of the pack's logo.
     pub logo_url: String,
-    /// The add-on subcategory.
+    /// The subcategory of an add-on pack.
     pub addon_sub_type: String,
     /// The cloud types that the pack supports, such as `maas` or `all`.
     pub cloud_types: Vec<String>,
@@ -142,7 +142,7 @@ pub struct PackPreset {
     pub display_name: String,
     /// The preset group. Only one preset in each group can be selected.
     pub group: String,
-    /// The name of the preset.
+    /// The name of the pack preset.
     pub name: String,
     /// The keys that the preset removes from the values.
     pub remove: Vec<String>,
@@ -155,15 +155,15 @@ pub struct PackField {
     pub format: String,
     /// Hints that help users fill in the field.
     pub hints: Vec<String>,
-    /// The allowed values.
+    /// The values that the pack field allows.
     pub list_options: Vec<String>,
-    /// The name of the field.
+    /// The name of the pack field.
     pub name: String,
     /// Whether the field is read-only.
     pub readonly: bool,
     /// A regular expression that the value must match.
     pub regex: String,
-    /// Whether a value is required.
+    /// Whether the pack field requires a value.
     pub required: bool,
     /// The data type of the value.
     #[wire("type")]
@@ -203,7 +203,7 @@ pub struct PackParameter {
     pub format: String,
     /// Whether the parameter is hidden in the Palette console.
     pub hidden: bool,
-    /// The allowed values.
+    /// The values that the pack parameter allows.
     pub list_options: Vec<String>,
     /// The name of the parameter.
     pub name: String,
@@ -229,7 +229,7 @@ pub struct PackParameter {
 pub struct PackParameterChoice {
     /// The packs that this choice depends on.
     pub dependencies: Vec<PackDependency>,
-    /// A description of the choice.
+    /// A description of this choice for the pack parameter.
     pub description: String,
     /// The display name of the choice.
     pub label: String,
@@ -240,7 +240,7 @@ pub struct PackParameterChoice {
 pub struct PackDependency {
     /// The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
     pub layer: String,
-    /// The name of the dependency.
+    /// The name of the pack that is required as a dependency.
     pub name: String,
     /// Whether the dependency is read-only.
     pub read_only: bool,
@@ -275,7 +275,7 @@ pub struct PackFamily {
 /// The details of a pack and the registries that provide it. Mirrors `v1PackMetadataSpec`.
 #[model]
 pub struct PackFamilySpec {
-    /// The add-on subcategory.
+    /// The subcategory of an add-on pack.
     pub addon_sub_type: String,
     /// The add-on category, such as `monitoring`.
     pub addon_type: String,
@@ -307,18 +307,18 @@ pub struct PackInRegistry {
     pub latest_version: String,
     /// The URL of the pack's logo.
     pub logo_url: String,
-    /// The registry's name.
+    /// The name of the registry that provides the pack.
     pub name: String,
     /// The scope that owns the registry, such as `tenant` or `system`.
     pub scope: String,
-    /// The UID of the registry.
+    /// The UID of the registry that provides the pack.
     pub uid: String,
 }
 
 /// All versions of a pack in a registry, with their values. Mirrors `v1PackTagEntity`.
 #[model]
 pub struct PackVersions {
-    /// The add-on subcategory.
+    /// The subcategory of an add-on pack.
     pub addon_sub_type: String,
     /// The add-on category, such as `monitoring`.
     pub addon_type: String,
@@ -334,7 +334,7 @@ pub struct PackVersions {
     pub name: String,
     /// The values of each version of the pack.
     pub pack_values: Vec<PackValues>,
-    /// The UID of the registry.
+    /// The UID of the registry that provides the pack.
     pub registry_uid: String,
     /// The available versions of the pack.
     pub tags: Vec<PackTag>,
@@ -345,11 +345,11 @@ pub struct PackVersions {
 pub struct PackTag {
     /// The group that the pack belongs to.
     pub group: String,
-    /// The UID of the pack.
+    /// The UID of the pack version that the tag refers to.
     pub pack_uid: String,
     /// The broader tags that include this version, such as `1.30.x`.
     pub parent_tags: Vec<String>,
-    /// The version tag.
+    /// The pack's version tag.
     pub tag: String,
     /// The pack version that the tag refers to.
     pub version: String,
@@ -385,7 +385,7 @@ pub struct PackReference {
     pub logo_url: String,
     /// The name of the pack.
     pub name: String,
-    /// The UID of the registry.
+    /// The UID of the registry that provides the pack.
     pub registry_uid: String,
     /// The UID of the pack.
     pub uid: String,
@@ -455,7 +455,7 @@ pub struct PackVersionFilter {
     /// Only versions for this cloud type, such as `maas`.
     #[wire("?cloudType")]
     pub cloud: Option<String>,
-    /// Only versions for this layer.
+    /// Only pack versions for this profile layer.
     #[wire("?layer")]
     pub layer: Option<PackLayer>,
     /// Only versions in these states, separated by commas.

@@ -26,16 +26,16 @@ pub struct PasswordPolicy {
     pub min_length: i64,
     /// Maximum password length.
     pub max_length: i64,
-    /// Minimum number of uppercase letters.
+    /// Minimum number of uppercase letters in a password.
     #[wire("minNumOfBlockLetters")]
     pub min_uppercase: i64,
-    /// Minimum number of lowercase letters.
+    /// Minimum number of lowercase letters in a password.
     #[wire("minNumOfSmallLetters")]
     pub min_lowercase: i64,
-    /// Minimum number of digits.
+    /// Minimum number of digits in a password.
     #[wire("minNumOfDigits")]
     pub min_digits: i64,
-    /// Minimum number of special characters.
+    /// Minimum number of special characters in a password.
     #[wire("minNumOfSpecialCharacters")]
     pub min_special: i64,
     /// When the password policy was created.
@@ -62,16 +62,16 @@ pub struct PasswordPolicyOptions {
     /// Maximum password length.
     #[wire("maxLength")]
     pub max_length: Option<u32>,
-    /// Minimum number of uppercase letters.
+    /// Minimum number of uppercase letters in a password.
     #[wire("minNumOfBlockLetters")]
     pub min_uppercase: Option<u32>,
-    /// Minimum number of lowercase letters.
+    /// Minimum number of lowercase letters in a password.
     #[wire("minNumOfSmallLetters")]
     pub min_lowercase: Option<u32>,
-    /// Minimum number of digits.
+    /// Minimum number of digits in a password.
     #[wire("minNumOfDigits")]
     pub min_digits: Option<u32>,
-    /// Minimum number of special characters.
+    /// Minimum number of special characters in a password.
     #[wire("minNumOfSpecialCharacters")]
     pub min_special: Option<u32>,
 }

@@ -8,11 +8,11 @@ use crate::BackupLocation;
 /// Which cluster-scoped resources a backup includes. Mirrors `v1IncludeClusterResourceMode`.
 #[open_enum]
 pub enum ClusterResourceMode {
-    /// Include all cluster-scoped resources.
+    /// Include all cluster-scoped Kubernetes resources.
     Always = "Always",
     /// Include only the cluster-scoped resources that the selected namespaces refer to.
     Auto = "Auto",
-    /// Include no cluster-scoped resources.
+    /// Include no cluster-scoped Kubernetes resources.
     Never = "Never",
 }
 

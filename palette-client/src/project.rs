@@ -45,7 +45,7 @@ pub struct ProjectSpec {
 /// The roles of a team in a project. Mirrors `v1TeamRoleMap`.
 #[model]
 pub struct TeamRoles {
-    /// The UIDs of the roles.
+    /// The UIDs of the team's roles in the project.
     pub roles: Vec<String>,
     /// The UID of the team.
     #[wire("teamId")]
@@ -55,7 +55,7 @@ pub struct TeamRoles {
 /// The roles of a user in a project. Mirrors `v1UserRoleMap`.
 #[model]
 pub struct UserRolesInProject {
-    /// The UIDs of the roles.
+    /// The UIDs of the user's roles in the project.
     pub roles: Vec<String>,
     /// The UID of the user.
     #[wire("userId")]
@@ -74,7 +74,7 @@ pub struct Alert {
 /// An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`.
 #[model]
 pub struct AlertChannel {
-    /// Whether all users are notified.
+    /// Whether the alert channel notifies all users.
     pub alert_all_users: bool,
     /// The user who created the channel.
     pub created_by: String,
@@ -82,7 +82,7 @@ pub struct AlertChannel {
     pub http: Option<AlertRequest>,
     /// The recipients, such as email addresses.
     pub identifiers: Vec<String>,
-    /// Whether the channel is active.
+    /// Whether the alert channel is active.
     pub is_active: bool,
     /// The delivery status of the most recent alert.
     pub status: AlertStatus,
@@ -100,9 +100,9 @@ pub struct AlertRequest {
     pub body: String,
     /// The HTTP headers of the webhook request.
     pub headers: BTreeMap<String, String>,
-    /// The HTTP method.
+    /// The HTTP method used to call the alert webhook.
     pub method: String,
-    /// The webhook URL.
+    /// The URL of the webhook that receives the alerts.
     pub url: String,
 }
 
@@ -111,9 +111,9 @@ pub struct AlertRequest {
 pub struct AlertStatus {
     /// Whether the alert was delivered.
     pub is_succeeded: bool,
-    /// A human-readable message with details.
+    /// A human-readable message about the alert's delivery.
     pub message: String,
-    /// When delivery was attempted.
+    /// When Palette tried to deliver the alert.
     pub time: Option<Timestamp>,
 }
 
@@ -131,7 +131,7 @@ pub struct ProjectStatus {
 pub struct ProjectCleanUp {
     /// The resources that have been deleted so far.
     pub cleaned_resources: Vec<String>,
-    /// A human-readable message with details.
+    /// A human-readable message about the project's cleanup.
     #[wire("msg")]
     pub message: String,
     /// The state of the cleanup, as a free-form string from Palette.
@@ -150,7 +150,7 @@ pub struct ProjectOptions {
     /// The name of the project.
     #[wire("metadata/name")]
     pub name: String,
-    /// The UID of the logo.
+    /// The UID of the project's logo.
     #[wire("spec/logoUid")]
     pub logo_uid: Option<String>,
     /// The teams in the project and their roles.
@@ -164,7 +164,7 @@ pub struct ProjectOptions {
 /// The roles of a team in a project. Mirrors `v1TeamRoleMap`.
 #[options]
 pub struct TeamRolesOptions {
-    /// The UIDs of the roles.
+    /// The UIDs of the team's roles in the project.
     pub roles: Vec<String>,
     /// The UID of the team.
     #[of(Team)]
@@ -175,7 +175,7 @@ pub struct TeamRolesOptions {
 /// The roles of a user in a project. Mirrors `v1UserRoleMap`.
 #[options]
 pub struct UserRolesOptions {
-    /// The UIDs of the roles.
+    /// The UIDs of the user's roles in the project.
     pub roles: Vec<String>,
     /// The UID of the user.
     #[of(UserAccount)]

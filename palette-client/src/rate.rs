@@ -9,18 +9,18 @@ use crate::{CloudCost, NodePoolOptions};
 /// The period that a cost estimate covers.
 #[open_enum]
 pub enum RatePeriod {
-    /// The cost per hour.
+    /// Report costs per hour.
     Hour = "hourly",
-    /// The cost per month.
+    /// Report costs per month.
     Month = "monthly",
-    /// The cost per year.
+    /// Report costs per year.
     Year = "yearly",
 }
 
 /// The cluster configuration to estimate the cost of. Mirrors `v1SpectroMaasClusterRateEntity`.
 #[options]
 pub struct ClusterRateOptions {
-    /// The MAAS DNS domain.
+    /// The MAAS DNS domain of the cluster's machines.
     #[wire("cloudConfig/domain")]
     pub domain: String,
     /// Whether to set up the nodes as hosts for LXD virtual machines.
@@ -66,7 +66,7 @@ pub struct ClusterRate {
 pub struct NodePoolRate {
     /// The name of the node pool.
     pub name: String,
-    /// The number of nodes.
+    /// The number of nodes in the pool.
     #[wire("nodesCount")]
     pub nodes: u32,
     /// The estimated cost of one node.
@@ -80,16 +80,16 @@ pub struct CloudRate {
     pub compute: Option<ComputeRate>,
     /// The cost of each of the machine's disks.
     pub storage: Vec<StorageRate>,
-    /// The total cost, per hour.
+    /// The total compute and storage cost per hour.
     pub total: f64,
 }
 
 /// The price of a machine type. Mirrors `v1ComputeRate`.
 #[model]
 pub struct ComputeRate {
-    /// The price per hour.
+    /// The compute price per hour.
     pub rate: f64,
-    /// The machine type.
+    /// The machine type that the price applies to.
     #[wire("type")]
     pub kind: String,
 }
@@ -99,14 +99,14 @@ pub struct ComputeRate {
 pub struct StorageRate {
     /// The I/O operations per second (IOPS) of the disk.
     pub iops: f64,
-    /// The price per hour.
+    /// The storage price per hour.
     pub rate: f64,
-    /// The size, in GB.
+    /// The size of the disk, in GB.
     #[wire("sizeGB")]
     pub size_gb: f64,
     /// The throughput of the disk.
     pub throughput: f64,
-    /// The disk type.
+    /// The disk type that the price applies to.
     #[wire("type")]
     pub kind: String,
 }
@@ -114,9 +114,9 @@ pub struct StorageRate {
 /// Machine and disk types with their prices. Mirrors `v1CloudResourceMetadata`.
 #[model]
 pub struct CloudResources {
-    /// The machine types by name.
+    /// The cloud's machine types, keyed by name.
     pub instance_types: BTreeMap<String, CloudInstanceType>,
-    /// The disk types by name.
+    /// The cloud's disk types, keyed by name.
     pub storage_types: BTreeMap<String, StorageType>,
 }
 
@@ -125,17 +125,17 @@ pub struct CloudResources {
 pub struct CloudInstanceType {
     /// The category of the machine type.
     pub category: String,
-    /// The price by operating system.
+    /// The machine type's price for each operating system.
     pub cost: Option<InstanceCost>,
-    /// The number of CPU cores.
+    /// The number of CPU cores of the machine type.
     pub cpu: f64,
-    /// The number of GPUs.
+    /// The number of GPUs of the machine type.
     pub gpu: f64,
-    /// Memory, in GiB.
+    /// The memory of the machine type, in GiB.
     pub memory: f64,
     /// The zones in which the machine type is not available.
     pub non_supported_zones: Vec<String>,
-    /// The price per hour.
+    /// The machine type's price per hour.
     pub price: f64,
     /// The CPU architectures that the machine type supports.
     pub supported_architectures: Vec<String>,
@@ -147,7 +147,7 @@ pub struct CloudInstanceType {
 /// The price of a machine type. Mirrors `v1InstanceCost`.
 #[model]
 pub struct InstanceCost {
-    /// The price by operating system.
+    /// The machine type's price for each operating system.
     #[wire("price")]
     pub prices: Vec<InstancePrice>,
 }
@@ -174,7 +174,7 @@ pub struct StorageType {
     pub kind: String,
     /// The name of the disk type.
     pub name: String,
-    /// The cost of throughput.
+    /// The cost of disk throughput.
     pub throughput_cost: Option<StorageCost>,
 }
 
@@ -193,6 +193,6 @@ pub struct StorageCost {
 pub struct StoragePrice {
     /// The upper usage limit of this price tier.
     pub limit: String,
-    /// The price in this tier.
+    /// The storage price in this pricing tier.
     pub price: String,
 }

@@ -51,14 +51,14 @@ pub struct RoleBinding {
 pub struct RoleReference {
     /// The kind of role: `Role` or `ClusterRole`.
     pub kind: Option<RoleKind>,
-    /// The name of the role.
+    /// The name of the Kubernetes role.
     pub name: String,
 }
 
 /// A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`.
 #[model]
 pub struct Subject {
-    /// The name of the subject.
+    /// The name of the user, group or service account that receives the role.
     pub name: String,
     /// The namespace of the service account.
     pub namespace: String,
@@ -70,14 +70,14 @@ pub struct Subject {
 /// The result of applying role bindings or namespace quotas to a cluster. Mirrors `v1ClusterRbacStatus`.
 #[model]
 pub struct ResourceStatus {
-    /// The errors that occurred.
+    /// The errors that occurred when Palette applied the resource.
     pub errors: Vec<ResourceError>,
 }
 
 /// An error from applying a role binding or namespace quota. Mirrors `v1ClusterResourceError`.
 #[model]
 pub struct ResourceError {
-    /// A human-readable message with details.
+    /// A human-readable description of the error.
     #[wire("msg")]
     pub message: String,
     /// The name of the resource that failed.

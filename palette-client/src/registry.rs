@@ -37,11 +37,11 @@ pub struct Registry {
 pub struct RegistrySync {
     /// Whether Palette synchronizes (indexes) the registry's packs.
     pub is_sync_supported: bool,
-    /// When synchronization was last attempted.
+    /// When Palette last tried to synchronize the registry.
     pub last_run_time: Option<Timestamp>,
-    /// When synchronization last succeeded.
+    /// When Palette last synchronized the registry successfully.
     pub last_synced_time: Option<Timestamp>,
-    /// A human-readable message with details.
+    /// A human-readable message about the registry's synchronization.
     pub message: String,
     /// The state of the synchronization, as a free-form string from Palette.
     #[wire("status")]
@@ -73,9 +73,9 @@ pub struct RegistryAuth {
     pub password: Option<Secret>,
     /// The TLS settings for the connection.
     pub tls: Option<RegistryTls>,
-    /// The token for token authentication.
+    /// The access token, if the registry uses token authentication.
     pub token: Option<Secret>,
-    /// The authentication method.
+    /// The registry's authentication method.
     #[wire("type")]
     pub kind: Option<RegistryAuthType>,
     /// The username for basic authentication.
@@ -85,11 +85,11 @@ pub struct RegistryAuth {
 /// The authentication method for a registry. Mirrors `v1RegistryAuth.type`.
 #[open_enum]
 pub enum RegistryAuthType {
-    /// No authentication.
+    /// The registry needs no authentication.
     None = "noAuth",
     /// Basic authentication with a username and password.
     Basic = "basic",
-    /// Token authentication.
+    /// The registry authenticates requests with a token.
     Token = "token",
 }
 
@@ -128,7 +128,7 @@ pub struct RegistryAuthOptions {
     /// The PEM-encoded client private key.
     #[wire("tls/key")]
     pub key: Option<Secret>,
-    /// The token for token authentication.
+    /// The access token, if the registry uses token authentication.
     pub token: Option<Secret>,
     /// The authentication method. Default: no authentication.
     #[wire("type")]

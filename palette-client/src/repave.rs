@@ -38,7 +38,7 @@ pub struct RepaveSpec {
     pub reasons: Vec<RepaveReason>,
     /// The source of the change that requires the repave.
     pub source: String,
-    /// The UID of the cluster.
+    /// The UID of the cluster to repave.
     pub spectro_cluster_uid: String,
 }
 
@@ -47,7 +47,7 @@ pub struct RepaveSpec {
 pub struct RepaveStatus {
     /// The approval state of the repave.
     pub state: Option<RepaveState>,
-    /// A human-readable message with details.
+    /// A human-readable message about the repave's status.
     pub message: String,
     /// When the state of the repave last changed.
     pub repave_transition_time: Option<Timestamp>,
@@ -58,7 +58,7 @@ pub struct RepaveStatus {
 pub struct RepaveReason {
     /// A short machine-readable code for the reason.
     pub code: String,
-    /// A human-readable message with details.
+    /// A human-readable reason for the repave.
     pub message: String,
     /// The pack change that requires the repave.
     pub pack: Option<PackDifference>,
@@ -67,9 +67,9 @@ pub struct RepaveReason {
 /// The difference between the current and target configuration of a pack. Mirrors `v1SpectroClusterPackDiff`.
 #[model]
 pub struct PackDifference {
-    /// The current pack.
+    /// The pack before the change that causes the repave.
     pub current: Option<Pack>,
-    /// The pack after the change.
+    /// The pack after the change that causes the repave.
     pub target: Option<Pack>,
     /// The configuration keys whose values differ.
     pub diff_config_keys: Vec<String>,

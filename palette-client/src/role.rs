@@ -43,7 +43,7 @@ pub struct Role {
 /// The permissions and scope of a role. Mirrors `v1RoleSpec`.
 #[model]
 pub struct RoleSpec {
-    /// The permissions, such as `cluster.create`.
+    /// The permissions that the role grants, such as `cluster.create`.
     pub permissions: Vec<String>,
     /// The scope that the role applies to.
     pub scope: Option<Scope>,
@@ -71,7 +71,7 @@ pub struct RoleOptions {
     /// The name of the role.
     #[wire("metadata/name")]
     pub name: String,
-    /// The permissions, such as `cluster.create`.
+    /// The permissions that the role grants, such as `cluster.create`.
     #[wire("spec/permissions")]
     pub permissions: Vec<String>,
     /// The scope that the role applies to.
@@ -87,11 +87,11 @@ pub struct RoleOptions {
 pub struct ProjectRoles {
     /// The roles that are inherited from teams.
     pub inherited_roles: Vec<Reference>,
-    /// The project's name.
+    /// The name of the project in which the roles apply.
     pub name: String,
-    /// The assigned roles.
+    /// The roles that are assigned in the project.
     pub roles: Vec<Reference>,
-    /// The UID of the project.
+    /// The UID of the project in which the roles apply.
     pub uid: String,
 }
 
@@ -105,11 +105,11 @@ pub struct ProjectRolesOptions {
 /// The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`.
 #[options]
 pub struct RolesInProject {
-    /// The UID of the project.
+    /// The UID of the project in which the roles apply.
     #[of(Project)]
     #[wire("projectUid")]
     pub project_uid: String,
-    /// The UIDs of the roles.
+    /// The UIDs of the roles to assign in the project.
     pub roles: Vec<String>,
 }
 
@@ -123,7 +123,7 @@ pub struct ResourceRoles {
     pub filter_refs: Vec<Reference>,
     /// The projects that the roles apply to.
     pub project_uids: Vec<Reference>,
-    /// The assigned roles.
+    /// The roles that are assigned for the matching resources.
     pub roles: Vec<Reference>,
     /// The UID of the role assignment.
     pub uid: String,
@@ -139,7 +139,7 @@ pub struct ResourceRolesOptions {
     /// The UIDs of the projects that the roles apply to.
     #[wire("projectUids")]
     pub project_uids: Vec<String>,
-    /// The UIDs of the roles.
+    /// The UIDs of the roles to assign for the matching resources.
     pub roles: Vec<String>,
 }
 

@@ -27,7 +27,7 @@ pub struct ScanSchedule {
 /// The schedule for each type of compliance scan on a cluster. Mirrors `v1ClusterComplianceScanSpec`.
 #[model]
 pub struct ScanScheduleSpec {
-    /// The UID of the cluster.
+    /// The UID of the cluster to scan.
     pub cluster_uid: String,
     /// The scheduled scans, keyed by type: `kube-bench`, `kube-hunter` or `sonobuoy`.
     #[wire("driverSpec")]

@@ -79,7 +79,7 @@ impl ScanReports {
 /// The cluster and scan type of a report. Mirrors `v1ClusterComplianceScanLogSpec`.
 #[model]
 pub struct ScanReportSpec {
-    /// The UID of the cluster.
+    /// The UID of the scanned cluster.
     pub cluster_uid: String,
     /// The type of scan, such as `kube-bench`.
     pub driver_type: String,
@@ -110,7 +110,7 @@ pub struct KubeBenchReport {
 pub struct KubeBenchStatus {
     /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// A human-readable message with details.
+    /// A human-readable message about the kube-bench scan's status.
     pub message: String,
     /// The kube-bench results for each node.
     #[wire("reports")]
@@ -129,17 +129,17 @@ pub struct KubeBenchNode {
     /// The number of checks that failed.
     #[wire("fail")]
     pub failed: u32,
-    /// The number of informational checks.
+    /// The number of kube-bench checks whose result is informational.
     pub info: u32,
-    /// The result of each check.
+    /// The result of each kube-bench check on the node.
     #[wire("logs")]
     pub findings: Vec<KubeBenchFinding>,
-    /// The name of the node.
+    /// The name of the scanned node.
     pub name: String,
     /// The number of checks that passed.
     #[wire("pass")]
     pub passed: u32,
-    /// When the results were recorded.
+    /// When the scan results were recorded.
     pub time: Option<Timestamp>,
     /// The type of the kube-bench report.
     #[wire("type")]
@@ -152,7 +152,7 @@ pub struct KubeBenchNode {
 /// The result of one kube-bench check. Mirrors `v1KubeBenchLog`.
 #[model]
 pub struct KubeBenchFinding {
-    /// A description of the finding.
+    /// A description of the kube-bench check.
     pub description: String,
     /// The result that the check expects.
     pub expected: String,
@@ -160,7 +160,7 @@ pub struct KubeBenchFinding {
     pub remediation: String,
     /// The result of the check: `PASS`, `FAIL`, `WARN` or `INFO`.
     pub state: String,
-    /// The ID of the test.
+    /// The ID of the kube-bench check.
     pub test_id: String,
     /// The actual value that the check found.
     pub value: String,
@@ -182,7 +182,7 @@ pub struct KubeHunterReport {
 pub struct KubeHunterStatus {
     /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// A human-readable message with details.
+    /// A human-readable message about the kube-hunter scan's status.
     pub message: String,
     /// The kube-hunter results for each scanned location.
     #[wire("reports")]
@@ -198,10 +198,10 @@ pub struct KubeHunterStatus {
 /// The kube-hunter results for one scanned location. Mirrors `v1KubeHunterReport`.
 #[model]
 pub struct KubeHunterNode {
-    /// The vulnerabilities that were found.
+    /// The vulnerabilities that kube-hunter found.
     #[wire("logs")]
     pub findings: Vec<KubeHunterFinding>,
-    /// When the results were recorded.
+    /// When the scan results were recorded.
     pub time: Option<Timestamp>,
     /// The number of vulnerabilities, by severity.
     #[wire("vulnerabilites")]
@@ -211,7 +211,7 @@ pub struct KubeHunterNode {
 /// A vulnerability that kube-hunter found. Mirrors `v1KubeHunterLog`.
 #[model]
 pub struct KubeHunterFinding {
-    /// A description of the finding.
+    /// A description of the vulnerability.
     pub description: String,
     /// The evidence for the vulnerability.
     pub evidence: String,
@@ -219,7 +219,7 @@ pub struct KubeHunterFinding {
     pub reference: String,
     /// The severity, as a free-form string.
     pub severity: String,
-    /// The ID of the test.
+    /// The ID of the kube-hunter test that found the vulnerability.
     pub test_id: String,
     /// The name of the vulnerability.
     pub vulnerability: String,
@@ -252,7 +252,7 @@ pub struct SonobuoyReport {
 pub struct SonobuoyStatus {
     /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// A human-readable message with details.
+    /// A human-readable message about the Sonobuoy scan's status.
     pub message: String,
     /// The results of each Sonobuoy plugin.
     #[wire("reports")]
@@ -271,7 +271,7 @@ pub struct SonobuoyPlugin {
     /// The number of checks that failed.
     #[wire("fail")]
     pub failed: u32,
-    /// The result of each check.
+    /// The result of each test that the Sonobuoy plugin ran.
     #[wire("logs")]
     pub findings: Vec<SonobuoyFinding>,
     /// The node that the plugin ran on.
@@ -279,24 +279,24 @@ pub struct SonobuoyPlugin {
     /// The number of checks that passed.
     #[wire("pass")]
     pub passed: u32,
-    /// The name of the plugin.
+    /// The name of the Sonobuoy plugin.
     pub plugin: String,
     /// The result, as a free-form string.
     #[wire("status")]
     pub state: String,
-    /// The total number of tests.
+    /// The total number of tests in the Sonobuoy plugin.
     pub total: u32,
 }
 
 /// The result of one conformance test. Mirrors `v1SonobuoyLog`.
 #[model]
 pub struct SonobuoyFinding {
-    /// A description of the finding.
+    /// A description of the Sonobuoy test.
     pub description: String,
-    /// A human-readable message with details.
+    /// A human-readable message about the Sonobuoy test's result.
     #[wire("msg")]
     pub message: String,
-    /// The output of the test.
+    /// The output of the Sonobuoy test.
     pub output: String,
     /// The file path of the test.
     pub path: String,
@@ -322,7 +322,7 @@ pub struct SyftStatus {
     pub actor: Option<Actor>,
     /// The backup location that stores the SBOMs.
     pub location: Option<Reference>,
-    /// A human-readable message with details.
+    /// A human-readable message about the Syft scan's status.
     pub message: String,
     /// The results for each container image.
     #[wire("reports")]
@@ -367,9 +367,9 @@ pub struct SyftImage {
     pub has_sbom: bool,
     /// The state of the scan, as a free-form string from Palette.
     pub state: String,
-    /// When the results were recorded.
+    /// When the scan results were recorded.
     pub time: Option<Timestamp>,
-    /// The vulnerabilities that were found.
+    /// The vulnerabilities that the scan found in the container image.
     pub vulnerabilities: Vec<SyftVulnerability>,
     /// The number of vulnerabilities, by severity.
     #[wire("vulnerabilitySummary")]
@@ -379,23 +379,23 @@ pub struct SyftImage {
 /// A software package in a container image. Mirrors `v1SyftDependency`.
 #[model]
 pub struct SyftPackage {
-    /// The name of the package.
+    /// The name of the software package.
     pub name: String,
-    /// The type of the package.
+    /// The type of the software package.
     #[wire("type")]
     pub kind: String,
-    /// The version of the package.
+    /// The version of the software package.
     pub version: String,
 }
 
 /// A container that runs a scanned image. Mirrors `v1SyftImageContext`.
 #[model]
 pub struct SyftImageContext {
-    /// The name of the container.
+    /// The name of the container that runs the scanned image.
     pub container_name: String,
-    /// The namespace of the pod.
+    /// The namespace of the pod that runs the scanned image.
     pub namespace: String,
-    /// The name of the pod.
+    /// The name of the pod that runs the scanned image.
     pub pod_name: String,
 }
 

@@ -32,7 +32,7 @@ pub struct SplunkSinkSpec {
     /// The TLS settings for the connection.
     #[wire("tlsConfig")]
     pub tls: Option<SplunkTls>,
-    /// The HTTP Event Collector token.
+    /// The token for Splunk's HTTP Event Collector.
     pub token: Option<Secret>,
 }
 
@@ -59,9 +59,9 @@ pub struct SplunkSinkStatus {
 /// The status of audit log delivery to a sink. Mirrors `v1SinkSyncStatus`.
 #[model]
 pub struct SinkDelivery {
-    /// When delivery was last attempted.
+    /// When Palette last tried to send audit logs to Splunk.
     pub last_run_time: Option<Timestamp>,
-    /// When delivery last succeeded.
+    /// When Palette last sent audit logs to Splunk successfully.
     pub last_success_time: Option<Timestamp>,
     /// The reason why delivery is failing.
     pub message: String,
@@ -72,9 +72,9 @@ pub struct SinkDelivery {
 /// The result of an audit log delivery. Mirrors `v1SinkSyncStatus.status`.
 #[open_enum]
 pub enum DeliveryStatus {
-    /// The delivery succeeded.
+    /// Palette sent the audit logs to Splunk.
     Success = "Success",
-    /// The delivery failed.
+    /// Palette failed to send the audit logs to Splunk.
     Failed = "Failed",
 }
 
@@ -84,7 +84,7 @@ pub struct SplunkOptions {
     /// The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`.
     #[wire("hecUrl")]
     pub hec_url: String,
-    /// The HTTP Event Collector token.
+    /// The token for Splunk's HTTP Event Collector.
     pub token: Secret,
     /// The Splunk index. Default: the token's default index.
     pub index: Option<String>,

@@ -19,7 +19,7 @@ pub struct SshKey {
 /// A public SSH key. Mirrors `v1UserAssetSshSpec`.
 #[model]
 pub struct SshKeySpec {
-    /// The public key.
+    /// The public SSH key.
     pub public_key: String,
 }
 

@@ -52,7 +52,7 @@ pub struct TagFilterSpec {
 pub struct TagConditions {
     /// Whether all conditions must match (AND) or at least one (OR).
     pub conjunction: Option<Conjunction>,
-    /// The tag conditions.
+    /// The conditions that the filter tests a resource's tags against.
     pub filters: Vec<TagCondition>,
 }
 
@@ -63,7 +63,7 @@ pub struct TagCondition {
     pub key: String,
     /// Whether to negate the condition.
     pub negation: bool,
-    /// The comparison operator.
+    /// The operator that compares the tag with the condition's values.
     pub operator: Option<TagOperator>,
     /// The tag values to compare against.
     pub values: Vec<String>,
@@ -87,7 +87,7 @@ pub struct TagFilterOptions {
     /// Whether all conditions must match (AND) or at least one (OR).
     #[wire("spec/filterGroup/conjunction")]
     pub conjunction: Option<Conjunction>,
-    /// The tag conditions.
+    /// The conditions that the filter tests a resource's tags against.
     #[wire("spec/filterGroup/filters")]
     pub conditions: Vec<TagConditionOptions>,
 }
@@ -95,11 +95,11 @@ pub struct TagFilterOptions {
 /// A condition on a tag. Mirrors `v1TagFilterItem`.
 #[options]
 pub struct TagConditionOptions {
-    /// The tag's key.
+    /// The tag key to test.
     pub key: String,
     /// Whether to negate the condition.
     pub negation: Option<bool>,
-    /// The comparison operator.
+    /// The operator that compares the tag with the condition's values.
     pub operator: Option<TagOperator>,
     /// The tag values to compare against. The tag must have one of them.
     pub values: Vec<String>,

@@ -24,7 +24,7 @@ pub struct Team {
 /// The members and roles of a team. Mirrors `v1TeamSpec`.
 #[model]
 pub struct TeamSpec {
-    /// The UIDs of the roles.
+    /// The UIDs of the team's roles.
     pub roles: Vec<String>,
     /// The sources that the team originates from.
     pub sources: Vec<String>,
@@ -44,7 +44,7 @@ pub struct TeamOptions {
     /// The name of the team.
     #[wire("metadata/name")]
     pub name: String,
-    /// The UIDs of the roles.
+    /// The UIDs of the team's roles.
     #[wire("spec/roles")]
     pub roles: Vec<String>,
     /// The sources that the team originates from.

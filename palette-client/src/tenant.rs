@@ -52,7 +52,7 @@ pub struct ProjectClusterSettings {
 pub enum AutomaticRoleBinding {
     /// The setting has not been configured.
     Unset = "none",
-    /// Role bindings are created automatically.
+    /// Palette creates cluster role bindings automatically.
     Enabled = "enabled",
     /// Role bindings are not created automatically.
     Disabled = "disabled",

@@ -16,9 +16,9 @@ use crate::{
 pub struct User {
     /// The UID of the user.
     pub user_uid: String,
-    /// The UID of the tenant.
+    /// The UID of the user's tenant.
     pub tenant_uid: String,
-    /// The organization's name.
+    /// The name of the user's organization.
     pub org_name: String,
 }
 
@@ -74,7 +74,7 @@ pub struct UserAccountSpec {
     pub first_name: String,
     /// The user's last name.
     pub last_name: String,
-    /// The UIDs of the roles.
+    /// The UIDs of the user's roles.
     pub roles: Vec<String>,
 }
 
@@ -115,7 +115,7 @@ pub struct UserSummarySpec {
     pub projects: Vec<Reference>,
     /// The number of projects that the user can access.
     pub projects_count: i32,
-    /// The assigned roles.
+    /// The roles that are assigned to the user.
     pub roles: Vec<Reference>,
     /// The teams that the user belongs to.
     pub teams: Vec<Reference>,
@@ -139,7 +139,7 @@ pub struct UserOptions {
     /// The login method of the user.
     #[wire("spec/loginMode")]
     pub login_mode: Option<String>,
-    /// The UIDs of the roles.
+    /// The UIDs of the user's roles.
     #[wire("spec/roles")]
     pub roles: Vec<String>,
     /// The UIDs of the teams to add the user to.
@@ -162,7 +162,7 @@ pub struct UpdateUser {
     /// The user's last name.
     #[wire("spec/lastName")]
     pub last_name: Option<String>,
-    /// The UIDs of the roles.
+    /// The UIDs of the user's roles.
     #[wire("spec/roles")]
     pub roles: Vec<String>,
 }
@@ -172,7 +172,7 @@ pub struct UpdateUser {
 pub struct UserRoles {
     /// The roles that are inherited from teams.
     pub inherited_roles: Vec<Reference>,
-    /// The assigned roles.
+    /// The roles that are assigned to the user or team.
     pub roles: Vec<Reference>,
 }
 

@@ -10,32 +10,32 @@ use crate::{ClusterHandle, ClusterProfileHandle, Variable};
 /// The data type of a profile variable. Mirrors `v1VariableFormat`.
 #[open_enum]
 pub enum VariableFormat {
-    /// A text string.
+    /// The variable holds a text string.
     Text = "string",
-    /// A number.
+    /// The variable holds a number.
     Number = "number",
-    /// `true` or `false`.
+    /// The variable holds `true` or `false`.
     Boolean = "boolean",
-    /// An IPv4 address.
+    /// The variable holds an IPv4 address.
     Ipv4 = "ipv4",
-    /// An IPv4 CIDR.
+    /// The variable holds an IPv4 CIDR.
     Ipv4Cidr = "ipv4cidr",
-    /// An IPv6 address.
+    /// The variable holds an IPv6 address.
     Ipv6 = "ipv6",
-    /// A version number.
+    /// The variable holds a version number.
     Version = "version",
-    /// Base64-encoded data.
+    /// The variable holds base64-encoded data.
     Base64 = "base64",
 }
 
 /// The input control that the Palette console shows for a variable. Mirrors `v1VariableInputType`.
 #[open_enum]
 pub enum VariableInput {
-    /// A single-line text field.
+    /// Users enter the variable's value in a single-line text field.
     Text = "text",
-    /// A dropdown list.
+    /// Users select the variable's value from a dropdown list.
     Dropdown = "dropdown",
-    /// A multi-line text field.
+    /// Users enter the variable's value in a multi-line text field.
     Multiline = "multiline",
 }
 
@@ -64,7 +64,7 @@ pub struct ProfileVariable {
     pub options: Vec<VariableChoice>,
     /// A regular expression that the value must match.
     pub regex: String,
-    /// Whether a value is required.
+    /// Whether the variable requires a value.
     pub required: bool,
 }
 
@@ -74,11 +74,11 @@ pub struct VariableChoice {
     /// Whether this is the default choice.
     #[wire("default")]
     pub is_default: bool,
-    /// A description of the choice.
+    /// A description of this choice in the variable's dropdown list.
     pub description: String,
     /// The display name of the choice.
     pub label: String,
-    /// The value of the choice.
+    /// The value that the variable takes if this choice is selected.
     pub value: String,
 }
 
@@ -111,7 +111,7 @@ pub struct VariableOptions {
     pub options: Vec<VariableChoiceOptions>,
     /// A regular expression that the value must match.
     pub regex: Option<String>,
-    /// Whether a value is required.
+    /// Whether the variable requires a value.
     pub required: Option<bool>,
 }
 
@@ -121,11 +121,11 @@ pub struct VariableChoiceOptions {
     /// Whether this is the default choice.
     #[wire("default")]
     pub is_default: Option<bool>,
-    /// A description of the choice.
+    /// A description of this choice in the variable's dropdown list.
     pub description: Option<String>,
     /// The display name of the choice.
     pub label: Option<String>,
-    /// The value of the choice.
+    /// The value that the variable takes if this choice is selected.
     pub value: String,
 }
 
@@ -139,7 +139,7 @@ pub struct VariablesOptions {
 /// The variables of one profile on a cluster. Mirrors `v1SpectroClusterVariables`.
 #[model]
 pub struct ClusterVariables {
-    /// The UID of the profile.
+    /// The UID of the cluster profile that defines the variables.
     pub profile_uid: String,
     /// The variables and their values on the cluster.
     pub variables: Vec<ClusterVariable>,
@@ -170,7 +170,7 @@ pub struct ClusterVariable {
     pub options: Vec<VariableChoice>,
     /// A regular expression that the value must match.
     pub regex: String,
-    /// Whether a value is required.
+    /// Whether the variable requires a value.
     pub required: bool,
     /// The value on this cluster. Masked if the variable is sensitive.
     pub value: String,
@@ -179,7 +179,7 @@ pub struct ClusterVariable {
 /// Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`.
 #[options]
 pub struct ProfileValuesOptions {
-    /// The UID of the profile.
+    /// The UID of the cluster profile that defines the variables.
     #[wire("profileUid")]
     pub profile_uid: String,
     /// The variables and the values to set.

@@ -30,7 +30,7 @@ pub struct WorkspaceSummarySpec {
     /// The clusters in the workspace.
     #[wire("clusterRefs")]
     pub clusters: Vec<Reference>,
-    /// The names of the namespaces.
+    /// The names of the workspace's namespaces.
     pub namespaces: Vec<String>,
     /// The resource quota for all namespaces in the workspace combined.
     pub quota: Option<WorkspaceSummaryQuota>,
@@ -47,12 +47,12 @@ pub struct WorkspaceSummaryQuota {
 /// The CPU, memory and GPU limits in a workspace summary. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`.
 #[model]
 pub struct WorkspaceSummaryResources {
-    /// Maximum number of CPU cores.
+    /// Maximum number of CPU cores that the workspace can use.
     pub cpu: f64,
-    /// The GPU limit.
+    /// The limit on the GPUs that the workspace can use.
     #[wire("gpuConfig")]
     pub gpu: Option<GpuLimit>,
-    /// Maximum memory, in MiB.
+    /// Maximum memory that the workspace can use, in MiB.
     pub memory: f64,
 }
 
@@ -77,16 +77,16 @@ pub struct WorkspaceNamespaceUsage {
 /// The CPU and memory usage of a workspace or namespace. Mirrors `v1DashboardWorkspaceAllocation`.
 #[model]
 pub struct WorkspaceUsage {
-    /// The CPU usage.
+    /// The workspace's CPU usage.
     pub cpu: Option<AllocatedResource>,
-    /// The memory usage.
+    /// The workspace's memory usage.
     pub memory: Option<AllocatedResource>,
 }
 
 /// The allocated and used amounts of one resource. Mirrors `v1DashboardWorkspaceResourceAllocation`.
 #[model]
 pub struct AllocatedResource {
-    /// The amount that is allocated.
+    /// The amount of CPU or memory that is allocated.
     pub allocated: f64,
     /// The amount that is in use.
     #[wire("usage")]
@@ -114,7 +114,7 @@ pub struct WorkspaceSpec {
     /// The namespaces in the workspace.
     #[wire("clusterNamespaces")]
     pub namespaces: Vec<WorkspaceNamespace>,
-    /// The Kubernetes role bindings.
+    /// The workspace's Kubernetes role bindings.
     #[wire("clusterRbacs")]
     pub rbacs: Vec<Rbac>,
     /// The policies of the workspace, such as scheduled backups.
@@ -127,10 +127,10 @@ pub struct WorkspaceSpec {
 /// `v1ClusterGroupClusterRef`.
 #[model(key = "uid", names(Cluster))]
 pub struct WorkspaceCluster {
-    /// The UID of the cluster.
+    /// The UID of a cluster in the workspace.
     #[wire("clusterUid")]
     pub uid: String,
-    /// The cluster's name.
+    /// The name of a cluster in the workspace.
     #[wire("clusterName")]
     pub name: String,
 }
@@ -171,7 +171,7 @@ pub struct WorkspaceNamespaceResources {
 /// The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`.
 #[model]
 pub struct WorkspaceClusterResources {
-    /// The UID of the cluster.
+    /// The UID of the cluster that the resource limits apply to.
     pub cluster_uid: String,
     /// The CPU, memory and GPU limits.
     #[wire("resourceAllocation")]
@@ -197,16 +197,16 @@ pub struct WorkspaceQuota {
 /// The errors from applying a workspace to its clusters. Mirrors `v1WorkspaceStatus`.
 #[model]
 pub struct WorkspaceStatus {
-    /// The errors that occurred.
+    /// The errors that occurred in the workspace's clusters.
     pub errors: Vec<WorkspaceError>,
 }
 
 /// An error from applying a workspace resource to a cluster. Mirrors `v1WorkspaceError`.
 #[model]
 pub struct WorkspaceError {
-    /// The UID of the cluster.
+    /// The UID of the cluster in which the error occurred.
     pub cluster_uid: String,
-    /// A human-readable message with details.
+    /// A human-readable description of the error.
     #[wire("msg")]
     pub message: String,
     /// The name of the resource that failed.
@@ -233,7 +233,7 @@ pub struct WorkspaceOptions {
     /// The namespaces in the workspace.
     #[wire("spec/clusterNamespaces")]
     pub namespaces: Vec<WorkspaceNamespaceOptions>,
-    /// The Kubernetes role bindings.
+    /// The workspace's Kubernetes role bindings.
     #[wire("spec/clusterRbacs")]
     pub rbacs: Vec<RbacOptions>,
     /// The schedule and content of the workspace's backups.
@@ -253,11 +253,11 @@ pub struct WorkspaceOptions {
 /// A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`.
 #[options]
 pub struct WorkspaceClusterOptions {
-    /// The UID of the cluster.
+    /// The UID of a cluster in the workspace.
     #[of(Cluster)]
     #[wire("clusterUid")]
     pub uid: String,
-    /// The cluster's name.
+    /// The name of a cluster in the workspace.
     #[wire("clusterName")]
     pub name: Option<String>,
 }
@@ -290,17 +290,17 @@ pub struct WorkspaceNamespaceOptions {
 /// The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`.
 #[options]
 pub struct WorkspaceClusterLimits {
-    /// The UID of the cluster.
+    /// The UID of the cluster that the resource limits apply to.
     #[of(Cluster)]
     #[wire("clusterUid")]
     pub uid: String,
-    /// Maximum number of CPU cores.
+    /// Maximum number of CPU cores to use in this cluster.
     #[wire("resourceAllocation/cpuCores")]
     pub cpu_cores: Option<f64>,
-    /// Maximum memory, in MiB.
+    /// Maximum memory to use in this cluster, in MiB.
     #[wire("resourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
-    /// Maximum number of GPUs.
+    /// Maximum number of GPUs to use in this cluster.
     #[wire("resourceAllocation/gpuConfig/limit")]
     pub gpu_limit: Option<i32>,
 }

@@ -18,9 +18,9 @@ use crate::{
 pub struct WorkspaceBackups {
     /// The backup configuration's metadata, including its name and UID.
     pub metadata: Metadata,
-    /// The backup schedule.
+    /// The workspace's backup schedule.
     pub spec: WorkspaceBackupsSpec,
-    /// The existing backups.
+    /// The workspace's existing backups.
     pub status: WorkspaceBackupsStatus,
 }
 
@@ -78,7 +78,7 @@ pub struct WorkspaceBackupResult {
     /// When the backup was taken.
     #[wire("backupTime")]
     pub time: Option<Timestamp>,
-    /// The backup of each cluster.
+    /// The backup of each cluster in the workspace.
     #[wire("clusterBackupRefs")]
     pub clusters: Vec<WorkspaceClusterBackup>,
     /// What the backup includes.
@@ -105,9 +105,9 @@ pub struct WorkspaceClusterBackup {
     pub backup: Option<Backup>,
     /// The UID of the backup.
     pub backup_uid: String,
-    /// The cluster's name.
+    /// The name of the cluster that was backed up.
     pub cluster_name: String,
-    /// The UID of the cluster.
+    /// The UID of the cluster that was backed up.
     pub cluster_uid: String,
 }
 

@@ -10,9 +10,9 @@ use crate::{Reference, Team, Teams, UserAccount, Users, Workspace, feature::whol
 /// The workspace roles of a user or team in one project. Mirrors `v1ProjectsWorkspaces`.
 #[model(key = "uid", names(crate::Project))]
 pub struct ProjectWorkspaceRoles {
-    /// The project's name.
+    /// The name of the project that contains the workspaces.
     pub name: String,
-    /// The UID of the project.
+    /// The UID of the project that contains the workspaces.
     pub uid: String,
     /// The workspaces in the project, with the roles in each.
     pub workspaces: Vec<WorkspaceRoles>,
@@ -23,11 +23,11 @@ pub struct ProjectWorkspaceRoles {
 pub struct WorkspaceRoles {
     /// The roles that are inherited from teams.
     pub inherited_roles: Vec<Reference>,
-    /// The workspace's name.
+    /// The name of the workspace in which the roles apply.
     pub name: String,
-    /// The assigned roles.
+    /// The roles that are assigned in the workspace.
     pub roles: Vec<Reference>,
-    /// The UID of the workspace.
+    /// The UID of the workspace in which the roles apply.
     pub uid: String,
 }
 
@@ -43,10 +43,10 @@ pub struct WorkspaceRolesOptions {
 /// The desired roles of a user or team in one workspace. Mirrors `v1WorkspaceRolesPatch`.
 #[options]
 pub struct RolesInWorkspace {
-    /// The UID of the workspace.
+    /// The UID of the workspace in which the roles apply.
     #[of(Workspace)]
     pub uid: String,
-    /// The UIDs of the roles.
+    /// The UIDs of the roles to assign in the workspace.
     pub roles: Vec<String>,
 }
 

@@ -46,7 +46,7 @@ class Error(Exception):
     details: Any = None
     """Structured data about the error, such as the values that caused a `RefusedError`."""
     retry_after: float | None = None
-    """Seconds to wait before retrying."""
+    """Time to wait before retrying the failed request, in seconds."""
     retryable: bool = False
     """Whether retrying the same call later may succeed."""
 

@@ -173,7 +173,7 @@ class ResponseMeta:
         """The name of the operation that sent the request, such as `machine.deploy`."""
     @property
     def status(self) -> int:
-        """The HTTP status."""
+        """The HTTP status code of the response."""
     @property
     def headers(self) -> dict[str, str]:
         """The response headers, with lowercase names."""
@@ -203,7 +203,7 @@ class Response:
 
     @property
     def status(self) -> int:
-        """The HTTP status."""
+        """The HTTP status code of the response."""
     @property
     def headers(self) -> dict[str, str]:
         """The response headers, with lowercase names and with secrets redacted."""
@@ -444,7 +444,7 @@ class Testbed:
 
 @final
 class TestbedClock:
-    """The simulated clock."""
+    """The clock that controls time in the simulated servers."""
 
     def now(self) -> datetime:
         """Returns the current simulated time, in UTC."""

@@ -10,19 +10,22 @@ use crate::{Output, field_support, prose};
 const SOURCE: &str = "lifecycle-core/src/spec and internals/generate/src/field_support.rs";
 
 const CLUSTER: &str = "\
-A cluster document describes one Kubernetes cluster. Its `managed_by` field selects the back end: [Palette](../guide/clusters.md) or \
-[Cluster API](../guide/cluster-api.md). For each back end, this page says whether a field is supported, and whether changing it on \
-a running cluster replaces nodes. `palette-maas plan` lists the nodes that a particular edit replaces.";
+A cluster document describes one Kubernetes cluster. The document's `managed_by` field selects the back end that \
+manages the cluster: [Palette](../guide/clusters.md) or [Cluster API](../guide/cluster-api.md). For each field, this page says whether \
+each back end supports the field, and whether changing the field replaces nodes. To see which nodes an edit to your document would \
+replace, run `palette-maas plan`.";
 
 const POOLS: &str = "\
-A machine pools document describes groups of MAAS machines that run the same image. The only back end is MAAS itself; see \
-[Machine pools](../guide/machine-pools.md). This page says whether changing a field replaces deployed machines. `palette-maas plan` \
-lists the machines that a particular edit replaces.";
+A machine pools document describes groups of MAAS machines, where all machines in a group run the same image. palette-maas manages \
+machine pools directly through MAAS, without Palette or Cluster API. For an introduction, see the guide \
+[Machine pools](../guide/machine-pools.md). For each field, this page says whether changing the field replaces deployed machines. To see \
+which machines an edit to your document would replace, run `palette-maas plan`.";
 
 const GATEWAY: &str = "\
-A gateway document describes a Private Cloud Gateway, through which Palette reaches MAAS. The only back end is Palette; see \
-[Gateways](../guide/gateways.md). This page says when each field is used, and whether changing it on a running gateway replaces nodes. \
-The document never contains a secret: a field of type *secret source* names where to read one.";
+A gateway document describes a Private Cloud Gateway, through which Palette reaches MAAS. For an introduction, see the guide \
+[Gateways](../guide/gateways.md). For each field, this page says when palette-maas uses the field, and whether changing the field replaces \
+gateway nodes. A gateway document never contains passwords or API keys. Each field of type *secret source* tells palette-maas to read a \
+secret from an environment variable, a file or a prompt.";
 
 /// Returns list items that say which back ends support the field at a JSON pointer, and what a change replaces.
 type Support = fn(&str) -> Result<Vec<String>, String>;
@@ -59,9 +62,10 @@ fn file(
     let mut page = Page::new(&format!("{kind}.yaml reference"), SOURCE);
     page.paragraph(introduction);
     page.paragraph(&format!(
-        "To start a document, run `palette-maas init {kind}`. There is also a [commented example](../../examples/{kind}.yaml), and a \
-         [JSON Schema](../../lifecycle-core/schemas/{kind}-document.json) for editors. In the names below, `[]` stands for each item of \
-         a list. A required field of an optional object is required only if you set that object."
+        "To create a new document, run `palette-maas init {kind}`, or copy the [commented example](../../examples/{kind}.yaml). For \
+         completion and validation in your editor, use the [JSON Schema](../../lifecycle-core/schemas/{kind}-document.json). In the field \
+         names on this page, `[]` stands for each item of a list. If you omit an optional object, you can also omit the required fields \
+         inside that object."
     ));
     let root = schema.as_value();
     let mut writer = Writer {

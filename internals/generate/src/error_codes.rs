@@ -46,27 +46,29 @@ fn page_from(texts: &str) -> Result<String, String> {
     let sections: [(&str, &str, Vec<&str>); 3] = [
         (
             "Clients",
-            "The MAAS and Palette clients return these codes. The driver and the CLI pass them on.",
+            "The MAAS and Palette API clients return the codes in this section. The CLI and the driver (the library that applies YAML \
+             documents) report client errors with the same codes.",
             clients,
         ),
         (
             "Driver",
-            "The driver reports these codes while it applies, deletes, restarts or repairs.",
+            "The driver is the library behind CLI commands such as `apply`, `delete` and `repair`. The driver reports the codes in this \
+             section while it changes clusters or machine pools.",
             driver,
         ),
         (
             "Lifecycle rules",
-            "These codes come from validating a document or planning a change. When a lifecycle rule rejects a change, the driver \
-             returns an error of kind `REFUSED` with the rule's code.",
+            "palette-maas reports the codes in this section when it validates a document or plans a change. If a validation or safety \
+             rule rejects a change, the error's kind is `REFUSED`, and the error's code identifies the rule.",
             rules,
         ),
     ];
 
     let mut page = Page::new("Error codes", FILE);
     page.paragraph(
-        "Every error has a code, which is the same in the CLI, Python (`error.code`), Node.js (`error.code`) and Rust \
-         (`Error::code()`). A code never changes its meaning, so match on codes and not on messages. Codes that start with `W_` \
-         are warnings. To diagnose a problem by its symptoms, see [Troubleshooting](../troubleshooting.md).",
+        "Every palette-maas error has a code that is the same in the CLI, Python (`error.code`), Node.js (`error.code`) and Rust \
+         (`Error::code()`). A code never changes its meaning, so make your scripts check the code instead of the message text. Codes that start with `W_` \
+         are warnings. To diagnose a problem by its symptoms, see the page [Troubleshooting](../troubleshooting.md).",
     );
     for (title, introduction, mut codes) in sections {
         page.heading(2, title);

@@ -22,13 +22,16 @@ enum Support {
 /// Space-separated JSON pointers and their support. `POOL` stands for the control plane and for each worker pool.
 type Table<T = Support> = &'static [(&'static str, T)];
 
-const FORMAT: Support = Other("Selects the document format. Replaces no nodes.");
-const IDENTITY: Support =
-    Other("Identifies the cluster. A document with another name describes another cluster.");
-const CHECK_ONLY: Support = Other("Used only to validate the document.");
-const NO_CUSTOM: Support =
-    Other("Not supported. A control plane uses `expand_first` or `contract_first`.");
-const IGNORED: Support = Other("Ignored, with a warning.");
+const FORMAT: Support = Other("Selects the document format, and never replaces nodes.");
+const IDENTITY: Support = Other(
+    "Identifies the cluster. If you change the name, the document describes a different cluster.",
+);
+const CHECK_ONLY: Support =
+    Other("palette-maas reads this field only when it validates the document.");
+const NO_CUSTOM: Support = Other(
+    "Not supported. A control plane must use the `expand_first` or `contract_first` strategy.",
+);
+const IGNORED: Support = Other("This field is ignored, and setting it causes a warning.");
 const NEW_POOL: Support = Other(
     "Identifies the pool. Renaming a pool creates a new pool and removes the old pool's nodes.",
 );
@@ -42,32 +45,39 @@ const PALETTE: Table = &[
     (
         "/managed_by /cloud_account/name /cloud_account/gateway /domain /network/machine_subnet /network/pod_cidr /network/service_cidr \
          /control_plane/name",
-        Other("Supported at creation. A later change is rejected."),
+        Other("Supported at creation. Changing this field afterwards fails with an error."),
     ),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/values \
          /cluster_profile/variables",
         Other(
-            "Supported. A change can replace nodes, up to the whole cluster, if it affects the OS pack or the Kubernetes pack.",
+            "Supported. An edit that affects the OS pack or the Kubernetes pack can replace some or all of the cluster's nodes.",
         ),
     ),
     (
         "/cluster_profile/packs/*/tag /kubernetes_version",
         Other(
-            "Must match the cluster profile. To upgrade, select a profile version that has the new value, which can replace all nodes.",
+            "This field must match the version in the cluster profile. To upgrade, select a version of the cluster profile that \
+             contains the version you want. An upgrade can replace all nodes.",
         ),
     ),
     (
         "/image",
-        Other("Only checked against the images in MAAS. The profile's OS pack selects the image."),
+        Other(
+            "palette-maas only checks that MAAS has this image. The cluster profile's OS pack selects the image to deploy.",
+        ),
     ),
     (
         "/network/vip",
-        Other("Used only to validate the document. MAAS assigns the API server's address."),
+        Other(
+            "This field is validated but not sent to Palette. MAAS assigns the IP address of the Kubernetes API server.",
+        ),
     ),
     (
         "/network/node_mask",
-        Other("Used only to validate the document. The profile's Kubernetes pack sets the mask."),
+        Other(
+            "This field is validated but not sent to Palette. The profile's Kubernetes pack sets the actual prefix length.",
+        ),
     ),
     (
         "/network/routable_pods /control_plane/allow_large_control_plane",
@@ -84,11 +94,13 @@ const PALETTE: Table = &[
     ),
     (
         "POOL/on_no_spare",
-        Other("Used only to validate a change. Palette always waits for a spare machine."),
+        Other(
+            "palette-maas reads this field only when it checks an update before starting it. Palette itself always waits for a spare machine.",
+        ),
     ),
     (
         "POOL/drain_deadline_s POOL/on_drain_deadline",
-        Other("Ignored. Palette drains nodes by its own rules."),
+        Other("Ignored. Palette uses its own settings to drain nodes."),
     ),
     (
         "POOL/erase",
@@ -96,12 +108,14 @@ const PALETTE: Table = &[
     ),
     (
         "POOL/max_unhealthy",
-        Other("Ignored. Palette replaces unhealthy nodes by its own rules."),
+        Other(
+            "Ignored. Palette uses its own health checks to decide when to replace unhealthy nodes.",
+        ),
     ),
     (
         "/workers/*/max_parallel",
         Other(
-            "Used only to validate a change. `rolling_update` decides how many nodes Palette replaces at a time.",
+            "palette-maas reads this field only when it checks an update before starting it. `rolling_update` decides how many nodes Palette replaces at a time.",
         ),
     ),
     ("/workers/*/skip_update", SKIP_UPDATE),
@@ -112,7 +126,7 @@ const PALETTE: Table = &[
 ];
 
 const SKIP_UPDATE: Support = Other(
-    "Supported. Changing it to `false` replaces the pool's nodes if they have missed an update.",
+    "Supported. Changing this field to `false` replaces the pool's nodes if they have skipped an update.",
 );
 
 /// Every field of a cluster. `cluster-api/src/expressible.rs` reports the fields that are ignored or limited.
@@ -123,7 +137,7 @@ const CLUSTER_API: Table = &[
     (
         "/managed_by",
         Other(
-            "Selects the back end. Changing it does not move a running cluster to another back end.",
+            "Selects the back end. Changing this field does not move a running cluster to another back end.",
         ),
     ),
     (
@@ -138,13 +152,15 @@ const CLUSTER_API: Table = &[
     (
         "/domain /network/pod_cidr /network/service_cidr",
         Other(
-            "Supported at creation. A later change updates only the Cluster API objects, and replaces no nodes.",
+            "Supported at creation. Changing this field afterwards updates only the Cluster API objects, and replaces no nodes.",
         ),
     ),
     ("/image /kubernetes_version", Supported(" and required")),
     (
         "/max_lost /update_order /workers/*/remove_first",
-        Supported(" by `apply`, but omitted from the output of `manifests`"),
+        Supported(
+            " by `palette-maas apply`, but omitted from the output of `palette-maas manifests`",
+        ),
     ),
     (
         "POOL/drain_deadline_s",
@@ -156,17 +172,20 @@ const CLUSTER_API: Table = &[
     ),
     (
         "POOL/on_no_spare",
-        Supported(", but must be `wait` if the rolling update needs a spare machine"),
+        Supported(", but the value must be `wait` if the rolling update needs a spare machine"),
     ),
     ("/workers/*/skip_update", SKIP_UPDATE),
     (
         "POOL/machines/arch",
-        Other("Not used for allocation. To use `arm64`, also select the machines with a tag."),
+        Other(
+            "Cluster API does not select machines by architecture. To use `arm64`, also select the machines with a MAAS tag.",
+        ),
     ),
     (
         "POOL/machines/min_disk_gb",
         Other(
-            "Not used to allocate bare-metal machines; select them with a tag instead. With `on_vm_hosts`, sets the VM's disk size.",
+            "Cluster API does not select bare-metal machines by disk size, so use a MAAS tag instead. With `on_vm_hosts`, this field \
+             sets each VM's disk size.",
         ),
     ),
     (
@@ -180,7 +199,7 @@ const CLUSTER_API: Table = &[
     ("/network/routable_pods", CHECK_ONLY),
     (
         "/control_plane/allow_large_control_plane",
-        Other("Not needed. A control plane can have 7 nodes without it."),
+        Other("Not needed. With Cluster API, a control plane can always have 7 nodes."),
     ),
     (CUSTOM_CONTROL_PLANE, NO_CUSTOM),
     (
@@ -218,38 +237,41 @@ const GATEWAY_AS_CLUSTER: Table<&str> = &[
 const GATEWAY: Table<&str> = &[
     (
         "/name",
-        "Identifies the gateway. A document with another name describes another gateway.",
+        "Identifies the gateway. If you change the name, the document describes a different gateway.",
     ),
-    ("/description", "Not sent to Palette."),
+    ("/description", "The description is not sent to Palette."),
     (
         "/size",
-        "Supported. Growing from 1 node to 3 replaces no nodes. Shrinking is rejected.",
+        "Supported. Scaling up from 1 node to 3 replaces no nodes. Scaling down fails with an error.",
     ),
     (
         "/kubernetes_version",
-        "Used only to validate the document. Palette selects the version.",
+        "This field is validated but not sent to Palette. Palette selects the gateway's Kubernetes version.",
     ),
     (
         "/palette/url /palette/api_key",
-        "Used to connect to Palette on each run. A change replaces no nodes.",
+        "palette-maas uses this field each time it connects to Palette. Changing this field replaces no nodes.",
     ),
     (
         "/palette/ca_certificate",
-        "Used to connect to Palette if `palette.api_key` names a file, or a variable other than `PALETTE_API_KEY`. A change replaces no nodes.",
+        "palette-maas uses this certificate only if `palette.api_key` names a file, or an environment variable other than \
+         `PALETTE_API_KEY`. Changing this field replaces no nodes.",
     ),
     (
         "/maas/url /maas/api_key /maas/share_with_projects /maas/preferred_subnets",
-        "Used at installation, to create the gateway's cloud account. A later change is not applied.",
+        "palette-maas uses this field to create the gateway's cloud account during installation. Changing this field after \
+         installation has no effect.",
     ),
     (
         "/proxy/http_proxy /proxy/https_proxy /proxy/no_proxy",
-        "Used at installation, if the gateway's profile has a setting for it. A later change is not applied.",
+        "palette-maas applies this field during installation, if the gateway's cluster profile has a matching proxy setting. \
+         Changing this field after installation has no effect.",
     ),
     (
         "/palette/user /palette/password /palette/organization /palette/insecure /proxy/user /proxy/password /proxy/ca_certificate \
          /node_affinity /ubuntu_pro_token /image_registry/name /image_registry/url /image_registry/base_path /image_registry/user \
          /image_registry/password /image_registry/ca_certificate /image_registry/insecure /image_registry/mirrors",
-        "Not applied by `apply`. To use this setting, install the gateway with Palette's own installer.",
+        "`palette-maas apply` ignores this field. To use this setting, install the gateway with Palette's own installer.",
     ),
 ];
 
@@ -282,18 +304,20 @@ pub(crate) fn pools(path: &str) -> Result<Vec<String>, String> {
     let (_, replaces) = row.ok_or_else(|| missing(path, "POOLS_FIELDS", CORE_FILE))?;
     let text = match (path, replaces) {
         ("/name", _) => {
-            "No. A document with another name describes a separate set of machine pools."
+            "No. If you change the name, the document describes a separate set of machine pools."
         }
         (_, Replaces::Nothing) => "No.",
         ("/pools/*/name", _) => {
-            "Yes. Another name is another pool; keep the old pool with `size: 0` to release its machines."
+            "Yes. Renaming a pool creates a new pool. To release the old pool's machines, keep the old pool in the document with `size: 0`."
         }
         ("/pools/*/machines/availability_zones", _) => {
             "Only the machines outside the listed zones."
         }
         _ => "Yes, all of the pool's machines.",
     };
-    Ok(vec![format!("**A change replaces machines:** {text}")])
+    Ok(vec![format!(
+        "**Changing this field replaces machines:** {text}"
+    )])
 }
 
 fn cluster_field(path: &str) -> Result<&'static Field, String> {
@@ -316,7 +340,9 @@ fn describe(support: Support, field: &Field, back_end: ManagedBy) -> String {
         Replaces::All => "all nodes",
     };
     match support {
-        Supported(limitation) => format!("Supported{limitation}. A change replaces {nodes}."),
+        Supported(limitation) => {
+            format!("Supported{limitation}. Changing this field replaces {nodes}.")
+        }
         Other(text) => text.to_owned(),
     }
 }

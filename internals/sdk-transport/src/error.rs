@@ -148,12 +148,12 @@ impl Error {
         }))
     }
 
-    /// Shorthand for [`ErrorKind::InvalidInput`].
+    /// Creates an error of kind [`ErrorKind::InvalidInput`].
     pub fn invalid_input(message: impl Into<String>) -> Self {
         Self::new(ErrorKind::InvalidInput, message)
     }
 
-    /// Shorthand for [`ErrorKind::Decode`].
+    /// Creates an error of kind [`ErrorKind::Decode`].
     pub fn decode(message: impl Into<String>) -> Self {
         Self::new(ErrorKind::Decode, message)
     }
@@ -203,7 +203,7 @@ impl Error {
         self
     }
 
-    /// Sets the HTTP status code.
+    /// Sets the HTTP status code of the response that caused the error.
     #[must_use]
     pub fn with_status(mut self, status: u16) -> Self {
         self.0.status = Some(status);

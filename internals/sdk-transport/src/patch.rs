@@ -11,9 +11,9 @@ pub enum Patch<T> {
     /// Keep the current value. The field is not sent.
     #[default]
     Keep,
-    /// Store this value.
+    /// Set the field to this value.
     Set(T),
-    /// Remove the stored value.
+    /// Clear the field's value on the server.
     Clear,
 }
 

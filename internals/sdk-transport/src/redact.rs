@@ -20,7 +20,7 @@ pub const MASK: &str = "***";
 pub struct Secret(SecretString);
 
 impl Secret {
-    /// Wraps a secret.
+    /// Wraps a string as a secret, so that it is hidden when printed.
     pub fn new(secret: impl Into<String>) -> Self {
         Self(SecretString::from(secret.into()))
     }

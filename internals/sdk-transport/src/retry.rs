@@ -55,9 +55,9 @@ pub enum Outcome {
 pub enum Decision {
     /// Retry after a delay chosen uniformly at random from this range.
     Retry {
-        /// The minimum delay.
+        /// The minimum delay before the request is retried.
         at_least: Duration,
-        /// The maximum delay.
+        /// The maximum delay before the request is retried.
         at_most: Duration,
     },
     /// Do not retry; return the error unchanged.

@@ -17,7 +17,7 @@ pub struct TlsOptions {
 }
 
 impl TlsOptions {
-    /// Returns the default options.
+    /// Returns the default TLS options.
     pub fn new() -> Self {
         Self::default()
     }

@@ -7,7 +7,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{Clock, Error, ErrorKind, Redactor, clock::in_words};
 
-/// The result of one poll.
+/// The result of polling an object once while waiting for it to reach a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Observation<T> {
     /// The target state was reached.
@@ -93,7 +93,7 @@ impl Default for WaitOptions {
 }
 
 impl WaitOptions {
-    /// Returns the default options.
+    /// Returns the default options for a wait.
     pub fn new() -> Self {
         Self::default()
     }

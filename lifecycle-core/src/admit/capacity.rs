@@ -13,7 +13,7 @@ use crate::{
 /// Result of the capacity check for one pool: how many machines it needs, and how many are available.
 #[plain(Default, Eq)]
 pub struct PoolCapacity {
-    /// Name of the pool.
+    /// Name of the node pool whose capacity is reported.
     pub pool: Id,
     /// Number of additional machines that the pool needs to reach its size.
     pub need: u32,

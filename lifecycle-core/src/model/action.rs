@@ -20,7 +20,7 @@ pub struct Action {
     #[serde(default = "num::<1>")]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub attempt: u32,
-    /// The operation and its parameters.
+    /// The operation that the action performs, with its parameters.
     #[serde(flatten)]
     pub verb: Verb,
     /// Preconditions to check immediately before executing the action. An action without a guard is unconditional.
@@ -154,7 +154,7 @@ pub enum Verb {
         cluster: Id,
         /// Name of the node that the timestamp belongs to. Only set for `joined_ms`.
         node: Option<Id>,
-        /// Which timestamp to store.
+        /// Which timestamp of the cluster or node to store.
         field: RecordField,
         /// The timestamp, in milliseconds since the Unix epoch.
         value: Millis,
@@ -214,7 +214,7 @@ pub enum Verb {
         /// Name of the node whose machine to power on.
         node: Id,
     },
-    /// Power-cycle a node's machine. Irreversible.
+    /// Power-cycle a node's machine. This action cannot be undone.
     PowerCycle {
         /// Name of the node whose machine to power-cycle.
         node: Id,
@@ -383,7 +383,7 @@ pub struct Guard {
     pub healthy_now: Option<u32>,
     /// Minimum number of healthy etcd voters, excluding the member to remove.
     pub healthy_without: Option<u32>,
-    /// etcd must have no learner.
+    /// Whether the action requires that etcd has no learner (non-voting member).
     #[or_default]
     pub no_learner: bool,
     /// The etcd member to remove must be a learner.

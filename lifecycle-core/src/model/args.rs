@@ -25,7 +25,7 @@ use crate::prelude::*;
 pub struct Args(Vec<(Cow<'static, str>, Value)>);
 
 impl Args {
-    /// Creates an empty map.
+    /// Creates an empty map of named arguments.
     #[must_use]
     pub const fn new() -> Self {
         Self(Vec::new())
@@ -71,7 +71,7 @@ impl Args {
         self.0.is_empty()
     }
 
-    /// Returns the number of entries.
+    /// Returns the number of named arguments.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.0.len()

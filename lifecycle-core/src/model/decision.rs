@@ -227,7 +227,7 @@ pub struct Progress {
 /// A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines.
 #[plain(Eq)]
 pub struct Condition {
-    /// Type of the condition.
+    /// Code that identifies the status condition.
     pub code: ConditionCode,
     /// Details of the condition, such as the affected node.
     pub args: Args,
@@ -288,7 +288,7 @@ pub enum ConditionCode {
 /// Node counts and rolling update status of one pool.
 #[plain(Default, Eq)]
 pub struct PoolStatus {
-    /// Desired number of nodes.
+    /// Desired number of nodes in the pool.
     pub size: u32,
     /// Number of nodes that exist or are being created, excluding those whose machines are being released.
     pub live: u32,
@@ -359,7 +359,7 @@ pub struct Explain {
     pub rule_name: String,
     /// The values on which the rule based its verdict.
     pub facts: Args,
-    /// Human-readable explanation.
+    /// Human-readable explanation of the engine's decision.
     pub message: String,
     /// Events or operator actions that would end the wait.
     pub unblocks_when: Vec<Unblock>,
@@ -482,7 +482,7 @@ pub enum UnblockKind {
 /// An inconsistency that the engine found in its input, such as a duplicate ID.
 #[plain(Eq)]
 pub struct Diagnostic {
-    /// Type of the inconsistency.
+    /// Code that identifies the inconsistency that the engine found.
     pub code: DiagnosticCode,
     /// Details of the inconsistency, such as the affected machine.
     pub args: Args,

@@ -18,7 +18,7 @@ pub struct Desired {
     /// Specs of all Private Cloud Gateways.
     #[or_default]
     pub pcgs: Vec<PcgSpec>,
-    /// Specs of all clusters.
+    /// Desired state of each cluster.
     #[or_default]
     pub clusters: Vec<ClusterSpec>,
     /// Machines that are in maintenance. The engine drains their nodes, and skips them until the maintenance ends.
@@ -84,7 +84,7 @@ impl Default for Desired {
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PcgSpec {
-    /// Name of the gateway. Must be unique among clusters and gateways.
+    /// Name of the gateway. The name must be unique among clusters and gateways.
     pub id: Id,
     /// Back end that manages the gateway. Default: `engine`.
     #[or_default]
@@ -139,7 +139,7 @@ impl PcgSpec {
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterSpec {
-    /// Name of the cluster. Must be unique among clusters and gateways.
+    /// Name of the cluster. The name must be unique among clusters and gateways.
     pub id: Id,
     /// Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
     /// status, but returns no actions. Default: `engine`.
@@ -172,7 +172,7 @@ pub struct ClusterSpec {
     /// Whether the cluster is paused. The engine does not create, replace or remove nodes of a paused cluster.
     #[or_default]
     pub paused: bool,
-    /// Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5.
+    /// Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7.
     #[or_default]
     pub allow_large_control_plane: bool,
     /// Approval state of changes that replace nodes. Default: `approved`.
@@ -308,7 +308,8 @@ impl ClusterSpec {
 /// The back end that creates and updates a cluster or gateway.
 #[plain(Copy, Default, Eq, PartialOrd, Ord, Read)]
 pub enum ManagedBy {
-    /// The engine's caller executes its actions directly on MAAS.
+    /// Your own code manages the nodes, by running the actions that the palette-maas lifecycle engine returns against
+    /// MAAS.
     #[default]
     Engine,
     /// Spectro Cloud Palette manages the nodes.
@@ -352,9 +353,9 @@ pub enum Repave {
 /// Palette role of the user who makes a request. Only admins can force-delete a cluster.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// Tenant admin.
+    /// A Palette tenant administrator.
     TenantAdmin,
-    /// Project admin.
+    /// A Palette project administrator.
     ProjectAdmin,
     /// Any user who is not a tenant admin or project admin.
     #[default]
@@ -380,7 +381,7 @@ pub enum PoolRole {
     /// Control-plane nodes. `master` is accepted as an alias on input.
     #[serde(alias = "master")]
     ControlPlane,
-    /// Worker nodes.
+    /// The pool's nodes are Kubernetes workers.
     Worker,
 }
 
@@ -395,16 +396,16 @@ pub struct PoolSpec {
     pub id: Id,
     /// Whether this is the control-plane pool or a worker pool.
     pub role: PoolRole,
-    /// Desired number of nodes.
+    /// Desired number of nodes in the pool.
     pub size: u32,
     /// Hash of the desired node configuration, such as the image and Kubernetes version. Nodes with a different
     /// revision are outdated.
     pub revision: Rev,
     /// The last approved revision. It remains the target while a repave is pending or reverted.
     pub approved_revision: Option<Rev>,
-    /// The Kubernetes version of `revision`.
+    /// The Kubernetes version of the pool's desired configuration (`revision`).
     pub k8s_version: Option<Version>,
-    /// The Kubernetes version of `approved_revision`.
+    /// The Kubernetes version of the pool's last approved configuration (`approved_revision`).
     pub approved_k8s_version: Option<Version>,
     /// Hash of the desired labels and taints. A change is applied to running nodes without replacing them.
     pub inplace_revision: Option<Rev>,
@@ -445,7 +446,7 @@ pub struct PoolSpec {
     /// Whether machines that are being released still count toward the pool's machine limit. Default: `true`, unless
     /// `erase` is `secure`, which takes hours.
     pub hold_returning: Option<bool>,
-    /// MAAS resource pool to allocate from. An empty string allows any resource pool.
+    /// MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool.
     pub resource_pool: String,
     /// MAAS availability zones to spread the nodes across. Default: any zone.
     #[or_default]
@@ -463,9 +464,10 @@ pub struct PoolSpec {
     /// Minimum size of a machine's boot disk, in GB. Default: 0.
     #[or_default]
     pub min_disk_gb: u32,
-    /// Required CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture.
+    /// Required CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any
+    /// architecture.
     pub arch: Option<String>,
-    /// MAAS tags that a machine must have. All listed tags are required.
+    /// MAAS tags that a machine must have. A machine needs all of the listed tags.
     #[or_default]
     pub tags: Vec<String>,
     /// Allocate only machines whose `reservation` has this value. If absent, allocate only unreserved machines.
@@ -566,7 +568,7 @@ impl PoolSpec {
         self
     }
 
-    /// Sets the rolling update strategy.
+    /// Sets the pool's rolling update strategy.
     #[must_use]
     pub const fn strategy(mut self, strategy: Strategy) -> Self {
         self.strategy = strategy;
@@ -676,17 +678,19 @@ pub(crate) type Place<'m> = (&'m str, Option<&'m str>);
 #[plain(Copy, Default, Eq)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Strategy {
-    /// Expand First: create a new node, then remove an old node. Requires a spare machine.
+    /// Expand First: create a new node on a spare machine, then remove an old node.
     #[default]
     ExpandFirst,
-    /// Contract First: remove an old node, then create its replacement. Requires no spare machine.
+    /// Contract First: remove an old node, then create its replacement, so that no spare machine is needed.
     ContractFirst,
-    /// Set explicit limits for extra and unavailable nodes. Worker pools only.
+    /// Set your own limits for extra and unavailable nodes during a rolling update. A control plane cannot use custom
+    /// limits.
     Custom {
-        /// Maximum number of nodes above the pool's size during an update. Accepts a number or a percentage (rounded
-        /// up).
+        /// Maximum number of extra nodes, beyond the pool's size, during a rolling update. The limit is a number, or a
+        /// percentage of the pool's size (rounded up).
         max_surge: Pct,
-        /// Maximum number of unavailable nodes during an update. Accepts a number or a percentage (rounded down).
+        /// Maximum number of unavailable nodes during a rolling update. The limit is a number, or a percentage of the
+        /// pool's size (rounded down).
         max_unavailable: Pct,
     },
 }
@@ -697,9 +701,10 @@ pub enum OnNoSpare {
     /// Wait until a spare machine is available.
     #[default]
     Wait,
-    /// Use Contract First for this replacement: remove an old node first.
+    /// Switch to Contract First: remove an old node before creating its replacement.
     FallbackContract,
-    /// Reject the update request. If the spare machine disappears after the request was accepted, wait.
+    /// Reject the update if no spare machine is available. An update that was already accepted waits for a spare
+    /// machine instead.
     Refuse,
 }
 

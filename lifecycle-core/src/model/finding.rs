@@ -17,7 +17,7 @@ macro_rules! codes {
         }
 
         impl Code {
-            /// All codes, in declaration order.
+            /// All error and warning codes, in declaration order.
             pub const ALL: &'static [Self] = &[$(Self::$variant),*];
 
             /// Returns the code as a string, such as `E_CAPACITY`.
@@ -173,7 +173,7 @@ pub struct Finding {
     pub path: String,
     /// Human-readable description of the problem.
     pub message: String,
-    /// Suggested fix. May be empty.
+    /// Suggested fix for the problem. May be empty.
     pub hint: String,
     /// The values in the message, in machine-readable form.
     pub args: Args,
@@ -235,7 +235,7 @@ impl Findings for Vec<Finding> {}
 macro_rules! with_hint_and_arguments {
     ($($type:ty)*) => {$(
         impl $type {
-            /// Sets the suggested fix.
+            /// Sets the suggested fix for the problem.
             #[must_use]
             pub fn hint(mut self, hint: impl Into<String>) -> Self {
                 self.hint = hint.into();
@@ -278,11 +278,11 @@ impl fmt::Display for Finding {
 pub struct Refusal {
     /// Stable code that identifies the problem, such as `E_CAPACITY`.
     pub code: Code,
-    /// Human-readable description of the problem.
+    /// Human-readable reason why the request was rejected.
     pub message: String,
     /// The values in the message, in machine-readable form.
     pub args: Args,
-    /// Suggested fix. May be empty.
+    /// Suggested fix for the problem. May be empty.
     pub hint: String,
     /// Time after which the same request may succeed, in milliseconds. Absent if no such time is known.
     pub retry_after_ms: Option<u64>,

@@ -27,13 +27,13 @@ pub struct Machine {
     /// Name of the machine's MAAS resource pool.
     #[or_default]
     pub resource_pool: String,
-    /// CPU architecture in MAAS notation, such as `amd64/generic`.
+    /// CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`.
     #[or_default]
     pub arch: String,
-    /// Number of CPU cores.
+    /// Number of CPU cores in the machine.
     #[or_default]
     pub cpu: u32,
-    /// Memory, in MiB.
+    /// Memory of the machine, in MiB.
     #[or_default]
     pub mem_mib: u32,
     /// Size of each disk in GB, with the boot disk first.

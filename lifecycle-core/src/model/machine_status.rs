@@ -12,7 +12,7 @@ pub enum MachineStatus {
     /// The machine is being commissioned.
     #[serde(alias = "Commissioning")]
     Commissioning,
-    /// Commissioning failed.
+    /// MAAS failed to commission the machine.
     #[serde(alias = "Failed commissioning")]
     FailedCommissioning,
     /// MAAS can no longer contact the machine.
@@ -39,7 +39,7 @@ pub enum MachineStatus {
     /// The machine is allocated to a user, but not deployed yet.
     #[serde(alias = "Allocated")]
     Allocated,
-    /// Deployment failed.
+    /// MAAS failed to deploy the machine.
     #[serde(alias = "Failed deployment")]
     FailedDeployment,
     /// The machine is being released.
@@ -51,7 +51,7 @@ pub enum MachineStatus {
     /// The machine's disks are being erased.
     #[serde(alias = "Disk erasing")]
     DiskErasing,
-    /// Disk erasing failed.
+    /// MAAS failed to erase the machine's disks.
     #[serde(alias = "Failed disk erasing")]
     FailedDiskErasing,
     /// The machine is in rescue mode.

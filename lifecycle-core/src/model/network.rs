@@ -23,7 +23,7 @@ pub struct NetSpec {
     /// CIDR for service IP addresses.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub service_cidr: Option<IpNet>,
-    /// Prefix length of the block of `pod_cidr` that each node receives. Use 64 for IPv6. Default: 24.
+    /// Prefix length of each node's pod IP range, which is allocated from `pod_cidr`. Use 64 for IPv6. Default: 24.
     #[serde(default = "num8::<24>", skip_serializing_if = "is_num8::<24>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub node_mask: u8,

@@ -148,7 +148,7 @@ impl Node {
 /// An operator's override for a node.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Maintenance {
-    /// No override is set.
+    /// No operator has set a maintenance state for the node.
     #[default]
     None,
     /// The engine must not change the node. The node still counts as available if it is Ready.
@@ -195,11 +195,11 @@ pub enum DrainBy {
 /// Progress of a node's drain.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum DrainState {
-    /// All pods have been evicted.
+    /// All pods have been evicted from the node.
     Done,
     /// An eviction is blocked, for example by a PodDisruptionBudget.
     Blocked,
-    /// Pods are being evicted.
+    /// Pods are being evicted from the node.
     #[default]
     #[serde(other)]
     Running,

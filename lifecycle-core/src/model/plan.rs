@@ -10,14 +10,14 @@ use crate::{Action, Explain, Finding, Id, Millis, Verb, duration_text};
 /// The set of rules that a preview or decision follows.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Planner {
-    /// The engine's own rules.
+    /// Plan by the rules of the palette-maas lifecycle engine.
     #[default]
     Engine,
     /// A model of Cluster API's rolling update rules, which Palette also follows.
     ClusterApi,
 }
 
-/// Options for `preview`.
+/// Options for `preview`, which plans a change without applying it.
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewOptions {

@@ -100,9 +100,9 @@ impl Default for Limits {
 #[plain(Copy, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct StepTime {
-    /// Median duration, in seconds.
+    /// Median duration of the step, in seconds.
     pub p50_s: u32,
-    /// 90th-percentile duration, in seconds.
+    /// 90th-percentile duration of the step, in seconds.
     pub p90_s: u32,
     /// Time after which the step counts as failed, in seconds.
     pub deadline_s: u32,
@@ -127,7 +127,7 @@ pub(crate) fn p50_s(steps: &[StepTime]) -> u32 {
 #[plain(Copy, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct EraseRate {
-    /// Median throughput, in MB/s.
+    /// Median speed of erasing a disk, in MB/s.
     pub p50_mb_s: u32,
     /// Throughput that 90% of erases reach, in MB/s.
     pub p90_mb_s: u32,

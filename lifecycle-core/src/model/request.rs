@@ -95,7 +95,7 @@ pub enum Request {
     ResizePcg {
         /// Name of the gateway to resize.
         id: Id,
-        /// New number of nodes.
+        /// New number of gateway nodes.
         size: u32,
     },
     /// Upgrade a gateway by replacing its nodes.

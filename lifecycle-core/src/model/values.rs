@@ -182,11 +182,11 @@ impl<'de> Deserialize<'de> for Tri {
 /// A Kubernetes version, such as `1.33.4`. A leading `v` is accepted when parsing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// Major version number.
+    /// Major version number, such as 1 in `1.33.4`.
     pub major: u32,
     /// Minor version number. Version skew and upgrade steps are counted in minor versions.
     pub minor: u32,
-    /// Patch version number.
+    /// Patch version number, such as 4 in `1.33.4`.
     pub patch: u32,
 }
 

@@ -20,7 +20,7 @@ pub struct World {
     /// The `memory` of the previous decision. Losing it is safe.
     #[or_default]
     pub memory: Memory,
-    /// Limits, timeouts and step durations.
+    /// Limits, timeouts and step durations that the engine uses for its decisions.
     #[or_default]
     pub policy: Policy,
 }

@@ -16,15 +16,17 @@ pub struct PaletteAccess {
     /// URL of the Palette console, such as `https://console.spectrocloud.com`.
     #[read(with = url)]
     pub url: String,
-    /// Where to read the Palette API key from. Required unless you set `user` and `password`.
+    /// Source of the Palette API key. The API key is required unless you set `user` and `password`.
     pub api_key: Option<SecretSource>,
-    /// Email address of a Palette user to log in as, instead of using `api_key`. Requires `password`.
+    /// Email address of a Palette user to log in as, instead of using `api_key`. If you set `user`, also set
+    /// `password`.
     pub user: Option<String>,
-    /// Where to read the password of `user` from.
+    /// Source of the password for the account in `user`.
     pub password: Option<SecretSource>,
-    /// Palette organization to log in to, if the user belongs to more than one.
+    /// Palette organization to log in to, if the user belongs to several organizations.
     pub organization: Option<String>,
-    /// Path to the certificate of the private CA that signed Palette's TLS certificate. Not needed for a public CA.
+    /// Path to the certificate of the private CA that signed Palette's TLS certificate. Omit this field if a public CA
+    /// signed Palette's certificate.
     pub ca_certificate: Option<String>,
     /// Skip verification of Palette's TLS certificate. Default: `false`.
     #[or_default]
@@ -35,16 +37,16 @@ pub struct PaletteAccess {
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct MaasAccess {
-    /// MAAS URL as seen from the gateway nodes, such as `http://10.11.12.13:5240/MAAS`. Must end in `/MAAS`.
+    /// URL at which the gateway nodes reach MAAS, such as `http://10.11.12.13:5240/MAAS`. The URL must end in `/MAAS`.
     #[read(with = maas_url)]
     pub url: String,
-    /// Where to read the MAAS API key (`consumer:key:secret`) from.
+    /// Source of the MAAS API key, which has the format `consumer:key:secret`.
     pub api_key: SecretSource,
     /// Share the gateway's cloud account with all Palette projects. Default: `false`.
     #[or_default]
     pub share_with_projects: bool,
-    /// Subnets (CIDRs), in order of preference, from which the DNS record of a cluster's API server takes its IP
-    /// addresses. Default: none.
+    /// Subnets (CIDRs), in order of preference, for the IP addresses in the DNS record of each cluster's Kubernetes API
+    /// server. Default: none.
     #[or_default]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<String>"))]
     pub preferred_subnets: Vec<IpNet>,
@@ -62,16 +64,16 @@ pub struct ImageRegistry {
     pub url: String,
     /// Base path of the images within the registry.
     pub base_path: Option<String>,
-    /// Path to a file that maps other registries to their mirrors.
+    /// Path to a file that maps container registries to the mirrors to use instead.
     pub mirrors: Option<String>,
     /// Path to the certificate of the CA that signed the registry's TLS certificate.
     pub ca_certificate: Option<String>,
     /// Skip verification of the registry's TLS certificate. Default: `false`.
     #[or_default]
     pub insecure: bool,
-    /// Username for the registry. Requires `password`.
+    /// Username for the registry. If you set `user`, also set `password`.
     pub user: Option<String>,
-    /// Where to read the password of `user` from.
+    /// Source of the password for the account in `user`.
     pub password: Option<SecretSource>,
 }
 
@@ -80,19 +82,19 @@ pub struct ImageRegistry {
 #[serde(deny_unknown_fields)]
 #[read(check = login)]
 pub struct Proxy {
-    /// Proxy URL for `http://` requests. Put credentials in `user` and `password`, not in the URL.
+    /// Proxy URL for `http://` requests. Put the proxy's credentials in `user` and `password`, not in the URL.
     #[read(with = url)]
     pub http_proxy: String,
-    /// Proxy URL for `https://` requests. Put credentials in `user` and `password`, not in the URL.
+    /// Proxy URL for `https://` requests. Put the proxy's credentials in `user` and `password`, not in the URL.
     #[read(with = url)]
     pub https_proxy: String,
-    /// Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. Must include the MAAS host, the machines'
-    /// domain and subnet, and the pod and service CIDRs.
+    /// Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. The list must include the MAAS host, the
+    /// machines' domain and subnet, and the pod and service CIDRs.
     #[or_default]
     pub no_proxy: Vec<String>,
-    /// Username, if the proxy requires authentication. Requires `password`.
+    /// Username for a proxy that requires authentication. If you set `user`, also set `password`.
     pub user: Option<String>,
-    /// Where to read the password of `user` from.
+    /// Source of the password for the account in `user`.
     pub password: Option<SecretSource>,
     /// Path to the certificate of the CA that signed the proxy's TLS certificate.
     pub ca_certificate: Option<String>,

@@ -26,7 +26,7 @@ pub(super) const fn this_version() -> u32 {
 #[serde(deny_unknown_fields)]
 #[read(check = of_cluster)]
 pub struct ClusterDocument {
-    /// Version of the document format. Must be 1. Default: 1.
+    /// Version of the document format, which must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
     #[serde(default = "this_version")]
     #[read(with = schema_version, new = SCHEMA_VERSION)]
@@ -40,21 +40,22 @@ pub struct ClusterDocument {
     #[or_default]
     pub tags: Vec<String>,
     /// Back end that creates and updates the cluster: `palette`, or `cluster_api` (Cluster API with the MAAS provider).
-    /// You can also preview a cluster with `engine`, but not apply it. Default: `palette`.
+    /// A cluster document with `managed_by: engine` can be previewed but not applied. Default: `palette`.
     #[serde(default = "palette", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
-    /// Palette cluster profile to deploy, with optional pack overrides. Required when `managed_by` is `palette`.
+    /// Palette cluster profile to deploy, with optional pack overrides. This field is required when `managed_by` is
+    /// `palette`.
     pub cluster_profile: Option<ClusterProfile>,
-    /// Palette cloud account that gives access to MAAS. Required when `managed_by` is `palette`.
+    /// Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`.
     pub cloud_account: Option<CloudAccount>,
-    /// MAAS DNS domain of the cluster's machines. Cannot be changed after the cluster is created.
+    /// MAAS DNS domain of the cluster's machines. You cannot change the domain after the cluster is created.
     pub domain: String,
     /// MAAS image to deploy, such as `ubuntu/jammy` or `custom/golden`. Cluster API requires an image that includes
     /// Kubernetes. With Palette, the OS pack of the cluster profile selects the image.
     pub image: Option<String>,
-    /// Kubernetes version of the nodes, such as `1.33.4`. Required with Cluster API. With Palette, set it to the
-    /// cluster profile's version so that upgrade rules are checked before any request is sent.
+    /// Kubernetes version of the nodes, such as `1.33.4`. Cluster API requires this field. With Palette, set this field
+    /// to the cluster profile's Kubernetes version, so that palette-maas can check an upgrade before it starts.
     pub kubernetes_version: Option<Version>,
     /// Public SSH keys that are authorized to log in to the nodes. Default: none.
     #[or_default]
@@ -63,8 +64,9 @@ pub struct ClusterDocument {
     /// NTP servers for the nodes. Default: the servers configured in the image.
     #[or_default]
     pub ntp_servers: Vec<String>,
-    /// Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. The
-    /// CNI plugin must not alter the host network: Cilium works, but Calico does not. Default: `false`.
+    /// Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. On
+    /// VM hosts, the cluster's CNI plugin must not alter the host network: Cilium works, but Calico does not. Default:
+    /// `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub vm_hosts: bool,
@@ -76,20 +78,21 @@ pub struct ClusterDocument {
     /// Worker pools of the cluster. Default: none.
     #[or_default]
     pub workers: Vec<WorkerPoolDocument>,
-    /// Names of worker pools, in the order in which to update them. Each pool starts after the previous one finishes,
-    /// and unlisted pools go last. By default, Palette chooses the order and the engine sorts by name.
+    /// Names of the worker pools, in the order in which to update them. The pools are updated one at a time, and
+    /// unlisted pools are updated last. If the list is empty, Palette chooses the order, and `managed_by: engine`
+    /// updates the pools in name order.
     #[or_default]
     pub update_order: Vec<String>,
-    /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
-    /// fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
-    /// Default: no limit.
+    /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
+    /// `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
+    /// (rounded down). Default: no limit.
     pub max_lost: Option<Pct>,
-    /// Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is a path relative to the
-    /// document, or inline multi-line YAML. Cluster API only: with Palette, add packs to the cluster profile instead.
-    /// Default: none.
+    /// Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
+    /// manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
+    /// field is ignored, so add packs to the cluster profile instead. Default: none.
     #[or_default]
     pub addons: Vec<String>,
-    /// Palette management features: OS patching, scans and backups. All are disabled by default.
+    /// Palette management features: OS patching, scans and backups. All of the features are disabled by default.
     #[or_default]
     pub features: Features,
 }
@@ -99,13 +102,14 @@ pub struct ClusterDocument {
 #[serde(deny_unknown_fields)]
 #[read(check = named)]
 pub struct ClusterProfile {
-    /// Name of the cluster profile. Set either `name` or `uid`.
+    /// Name of the cluster profile. Identify the profile by either `name` or `uid`.
     pub name: Option<String>,
-    /// UID of the cluster profile. Set either `name` or `uid`.
+    /// UID of the cluster profile. Identify the profile by either `name` or `uid`.
     pub uid: Option<String>,
-    /// Version of the cluster profile. Only valid with `name`. Default: the latest version.
+    /// Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
+    /// latest version.
     pub version: Option<String>,
-    /// Pack values that override those of the profile for this cluster. Default: none.
+    /// Pack values for this cluster, which override the values in the cluster profile. Default: none.
     #[or_default]
     pub packs: Vec<PackOverride>,
     /// Values for the profile's variables, keyed by variable name. Default: none.
@@ -121,7 +125,7 @@ pub struct PackOverride {
     pub name: String,
     /// Version tag of the pack. Default: the version in the cluster profile.
     pub tag: Option<String>,
-    /// Replacement contents of the pack's `values.yaml`, as a string.
+    /// YAML text that replaces the pack's `values.yaml`.
     #[read(with = pack_values)]
     pub values: String,
 }
@@ -132,7 +136,7 @@ pub struct PackOverride {
 #[serde(deny_unknown_fields)]
 #[read(check = without_key)]
 pub struct CloudAccount {
-    /// Name of the cloud account. The account is created if it does not exist.
+    /// Name of the Palette cloud account. `apply` creates the cloud account if it does not exist.
     pub name: String,
     /// Name of the Private Cloud Gateway through which Palette reaches MAAS.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]

@@ -13,7 +13,7 @@ pub struct Features {
     pub machine_management: Option<OsPatching>,
     /// Scheduled compliance and security scans. Default: disabled.
     pub scan_policy: Option<ScanPolicy>,
-    /// Scheduled cluster backups. Default: disabled.
+    /// Scheduled backups of the cluster. Default: disabled.
     pub backup_policy: Option<BackupPolicy>,
 }
 
@@ -23,10 +23,10 @@ pub struct Features {
 pub struct OsPatching {
     /// Cron schedule for applying security patches. Default: no scheduled patching.
     pub schedule: Option<Schedule>,
-    /// Apply patches once, when a node first boots. Default: `false`.
+    /// Apply OS patches once, when a node first boots. Default: `false`.
     #[or_default]
     pub patch_on_boot: bool,
-    /// Reboot a node if its patches require a reboot. Default: `false`.
+    /// Reboot a node if an OS patch requires a reboot. Default: `false`.
     #[or_default]
     pub reboot_if_required: bool,
 }
@@ -61,18 +61,18 @@ pub struct BackupPolicy {
     pub schedule: Schedule,
     /// Prefix for backup names.
     pub prefix: Option<String>,
-    /// Retention period of each backup, in hours. Minimum: 1.
+    /// Retention period of each backup, in hours. The minimum is 1 hour.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     #[read(with = hours)]
     pub ttl_hours: u32,
     /// Namespaces to back up. Default: all namespaces.
     #[or_default]
     pub namespaces: Vec<String>,
-    /// Also back up persistent volumes. Default: `false`.
+    /// Include persistent volumes in the backups. Default: `false`.
     #[or_default]
     pub include_all_disks: bool,
-    /// Whether to back up cluster-scoped resources: `always`, `never`, or `auto` for only those related to the
-    /// backed-up objects. Default: `auto`.
+    /// Whether to back up cluster-scoped Kubernetes resources: `always`, `never` or `auto`. With `auto`, a backup
+    /// includes only the cluster-scoped resources that are related to the backed-up objects. Default: `auto`.
     #[or_default]
     pub include_cluster_resources: IncludeClusterResources,
 }

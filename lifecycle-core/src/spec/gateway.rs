@@ -22,18 +22,19 @@ use crate::{Code, Desired, Finding, ManagedBy, OnNoSpare, PcgSpec, Version};
 #[serde(deny_unknown_fields)]
 #[read(check = of_gateway)]
 pub struct GatewayDocument {
-    /// Version of the document format. Must be 1. Default: 1.
+    /// Version of the document format, which must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
     #[serde(default = "this_version")]
     #[read(with = schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
-    /// Name of the gateway: 1 to 63 lowercase letters, digits and dashes. Must be unique among clusters and gateways.
+    /// Name of the gateway: 1 to 63 lowercase letters, digits and dashes. The name must be unique among clusters and
+    /// gateways.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
     /// Free-text description of the gateway.
     pub description: Option<String>,
-    /// Back end that manages the gateway. You can preview a gateway with `engine`, but not apply it.
-    /// Default: `palette`.
+    /// Back end that manages the gateway. A gateway document with `managed_by: engine` can be previewed but not
+    /// applied. Default: `palette`.
     #[serde(default = "palette", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
@@ -41,9 +42,9 @@ pub struct GatewayDocument {
     pub palette: Option<PaletteAccess>,
     /// MAAS URL and credentials for the gateway and its cloud account.
     pub maas: Option<MaasAccess>,
-    /// Private registry that hosts the installation images. Default: Palette's registry.
+    /// Private registry that hosts the container images for installing the gateway. Default: Palette's registry.
     pub image_registry: Option<ImageRegistry>,
-    /// Where to read the Ubuntu Pro token from. Set it to attach the nodes to Ubuntu Pro.
+    /// Source of the token that attaches the gateway nodes to an Ubuntu Pro subscription.
     pub ubuntu_pro_token: Option<SecretSource>,
     /// MAAS DNS domain of the gateway's machines.
     pub domain: String,
@@ -66,12 +67,13 @@ pub struct GatewayDocument {
     /// IP address ranges for machines, pods and services.
     #[or_default]
     pub network: NetworkDocument,
-    /// Number of gateway nodes: 1 or 3. You can scale up from 1 to 3, but not down.
+    /// Number of gateway nodes: 1 or 3. You can scale a gateway up from 1 node to 3, but you cannot scale it down.
     pub size: u32,
-    /// Constraints for the MAAS machines of the gateway. Palette requires at least 4 CPU cores, 8192 MiB of memory and
-    /// a 60 GiB (65 GB) disk.
+    /// Constraints for the MAAS machines of the gateway. Palette requires each gateway machine to have at least 4 CPU
+    /// cores, 8192 MiB of memory and a 60 GiB (65 GB) disk.
     pub machines: MachineRequirements,
-    /// What an upgrade does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Default: `wait`.
+    /// Action to take if a gateway upgrade finds no free machine for the new node: `wait`, `fallback_contract` or
+    /// `refuse`. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
 }

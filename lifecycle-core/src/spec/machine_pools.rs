@@ -19,28 +19,28 @@ use crate::{
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct PoolsDocument {
-    /// Version of the document format. Must be 1. Default: 1.
+    /// Version of the document format, which must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
     #[serde(default = "this_version")]
     #[read(with = schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
-    /// Name of this set of pools: 1 to 63 lowercase letters, digits and dashes. It is recorded on each machine in MAAS
-    /// to mark ownership.
+    /// Name of this set of machine pools: 1 to 63 lowercase letters, digits and dashes. palette-maas records the name
+    /// on each machine in MAAS, to identify the machines that belong to the document.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
     /// The machine pools to manage.
     pub pools: Vec<MachinePool>,
-    /// Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a value that your
-    /// network and image servers can handle. Default: 10.
+    /// Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a number of simultaneous
+    /// deployments that your network and image servers can handle. Default: 10.
     #[serde(default = "ten")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_concurrent_deploys: u32,
-    /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
-    /// fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
-    /// Default: no limit.
+    /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
+    /// `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
+    /// (rounded down). Default: no limit.
     pub max_lost: Option<Pct>,
-    /// Kubernetes cluster in which the machines are worker nodes. If set, each node is drained before its machine is
-    /// released or redeployed. Your `user_data` must join the machines to the cluster.
+    /// Kubernetes cluster in which the machines are worker nodes. If you set `kubernetes`, each node is drained before
+    /// its machine is released or redeployed. Your `user_data` must join the machines to the cluster.
     pub kubernetes: Option<KubernetesWorkers>,
 }
 
@@ -48,7 +48,8 @@ pub struct PoolsDocument {
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct KubernetesWorkers {
-    /// Path to a kubeconfig file, relative to the document. It must authenticate with a token or a client certificate.
+    /// Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token or a client
+    /// certificate.
     pub kubeconfig: String,
     /// Name of the kubeconfig context to use. Default: the current context.
     pub context: Option<String>,
@@ -58,33 +59,35 @@ pub struct KubernetesWorkers {
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct MachinePool {
-    /// Name of the pool: 1 to 63 lowercase letters, digits and dashes. Must be unique in the document.
+    /// Name of the pool: 1 to 63 lowercase letters, digits and dashes. The name must be unique in the document.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// Number of machines. If `min_size` and `max_size` are set, this is only the initial size, and
-    /// `palette-maas pools scale` changes it afterwards.
+    /// Number of machines in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and you
+    /// resize the pool with `palette-maas pools scale`.
     pub size: u32,
-    /// Minimum size to which `palette-maas pools scale` can scale the pool. Requires `max_size`. Must be at least 1,
-    /// because the desired size is stored on one of the pool's machines.
+    /// Minimum size to which `palette-maas pools scale` can scale the pool. If you set this field, also set `max_size`.
+    /// The minimum must be at least 1, because palette-maas stores the pool's desired size on one of its machines in
+    /// MAAS.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub min_size: Option<u32>,
-    /// Maximum size to which `palette-maas pools scale` can scale the pool. Requires `min_size`.
+    /// Maximum size to which `palette-maas pools scale` can scale the pool. If you set this field, also set `min_size`.
     pub max_size: Option<u32>,
     /// Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`.
     #[or_default]
     pub machines: MachineConditions,
-    /// MAAS image to deploy, such as `ubuntu/noble`. Changing it replaces the pool's machines.
+    /// MAAS image to deploy, such as `ubuntu/noble`. Changing the image replaces the pool's machines.
     pub image: String,
-    /// cloud-init user data: a path relative to the document, or inline multi-line text. Changing the content replaces
-    /// the pool's machines.
+    /// The machines' cloud-init user data: either a file path relative to the document, or inline multi-line text.
+    /// Changing the user data's content replaces the pool's machines.
     pub user_data: Option<String>,
-    /// Deploy the image to memory (ephemeral deployment) without writing to the disks. Requires at least 16 GiB of
-    /// memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    /// Deploy the image to memory (ephemeral deployment) without writing to the disks. In-memory deployment requires at
+    /// least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release series.
+    /// Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub in_memory: bool,
-    /// Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails is
-    /// marked Broken, and another machine is allocated. Default: none.
+    /// Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails a
+    /// test is marked Broken, and another machine is allocated instead. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub tests: Vec<String>,
@@ -96,12 +99,12 @@ pub struct MachinePool {
     #[serde(default = "one")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_parallel: u32,
-    /// Redeploy an outdated machine instead of replacing it with a different machine. Requires
-    /// `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
+    /// Redeploy an outdated machine instead of replacing it with a different machine. Redeploying the same machine
+    /// requires `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
     #[or_default]
     pub same_machine: bool,
-    /// Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the names that MAAS shows when
-    /// the pool first allocates the machine. Requires `same_machine`. Default: none.
+    /// Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the disk names that MAAS shows
+    /// when the machine is first allocated to the pool. This field requires `same_machine: true`. Default: none.
     #[or_default]
     pub keep_disks: Vec<String>,
     /// How MAAS erases the disks when a machine is released: `none`, `quick` or `secure`. Default: `none`.
@@ -112,11 +115,12 @@ pub struct MachinePool {
     pub ready: ReadyCheck,
     /// Repair steps to try on an unreachable machine before it is replaced. Default: no repair.
     pub repair: Option<Repair>,
-    /// Time allowed for draining a node, in seconds. Only used with `kubernetes`. Default: 900.
+    /// Time allowed for draining a node, in seconds. This field applies only if the document has a `kubernetes`
+    /// section. Default: 900.
     #[serde(default = "quarter_of_an_hour")]
     pub drain_deadline_s: u32,
-    /// What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` it by deleting the remaining pods.
-    /// Default: `wait`.
+    /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+    /// deletion of the remaining pods. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
 }
@@ -125,16 +129,17 @@ pub struct MachinePool {
 #[plain(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct ReadyCheck {
-    /// TCP port that must accept connections on one of the machine's IP addresses. Default: no port check.
+    /// TCP port that must accept connections, on any of a machine's IP addresses, before the machine counts as ready.
+    /// Default: no port check.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 65535)))]
     pub port: Option<u32>,
-    /// Time that a new machine has to become ready after deployment, in seconds. A machine that takes longer is
-    /// released, and another machine is tried. Default: 900.
+    /// Time that a new machine has to become ready after deployment, in seconds. A machine that is not ready in time is
+    /// released, and another machine is deployed instead. Default: 900.
     #[serde(default = "quarter_of_an_hour")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub within_s: u32,
-    /// Replace an in-use machine after it has been unready for this many seconds. With `same_machine`, the machine is
-    /// redeployed instead. Default: never.
+    /// Replace an in-use machine after it has failed the readiness check for this many seconds. With `same_machine`,
+    /// the failing machine is redeployed instead of replaced. Default: never.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub replace_after_s: Option<u32>,
 }
@@ -165,24 +170,25 @@ fn ten() -> u32 {
 #[plain(Eq, New, Read)]
 #[serde(default, deny_unknown_fields)]
 pub struct MachineConditions {
-    /// MAAS resource pool to allocate from. An empty string allows any resource pool. Default: `default`.
+    /// MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. Default:
+    /// `default`.
     #[serde(default = "default_pool")]
     pub resource_pool: String,
     /// MAAS availability zones to spread the machines across. Default: any zone.
     #[or_default]
     pub availability_zones: Vec<String>,
-    /// Minimum number of CPU cores. Default: no minimum.
+    /// Minimum number of CPU cores that a machine must have. Default: no minimum.
     #[or_default]
     pub min_cpu: u32,
-    /// Minimum memory, in MiB. Default: no minimum.
+    /// Minimum memory that a machine must have, in MiB. Default: no minimum.
     #[or_default]
     pub min_memory_mib: u32,
-    /// Minimum size of the boot disk, in GB (10⁹ bytes). Default: no minimum.
+    /// Minimum size of a machine's boot disk, in GB (10⁹ bytes). Default: no minimum.
     #[or_default]
     pub min_disk_gb: u32,
-    /// CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture.
+    /// CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any architecture.
     pub arch: Option<String>,
-    /// MAAS tags that a machine must have. All listed tags are required. Default: none.
+    /// MAAS tags that a machine must have. A machine needs all of the listed tags. Default: none.
     #[or_default]
     pub tags: Vec<String>,
 }

@@ -16,20 +16,21 @@ pub struct NetworkDocument {
     /// CIDR of the MAAS subnet in which the nodes get their IP addresses, such as `10.10.0.0/24`.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub machine_subnet: Option<IpNet>,
-    /// CIDR for pod IP addresses. Must not overlap `machine_subnet` or `service_cidr`.
+    /// CIDR for pod IP addresses. The pod CIDR must not overlap `machine_subnet` or `service_cidr`.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub pod_cidr: Option<IpNet>,
     /// CIDR for service IP addresses. For IPv4, the prefix length must be between /12 and /28.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub service_cidr: Option<IpNet>,
-    /// Virtual IP address of the API server, which must be in `machine_subnet`. Only used to validate the address
-    /// ranges: MAAS assigns the actual address.
+    /// Virtual IP address of the Kubernetes API server. The address must be in `machine_subnet`. palette-maas uses this
+    /// field only to check the IP ranges for conflicts, because MAAS assigns the API server's actual address.
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub vip: Option<IpAddr>,
-    /// Prefix length of the block of `pod_cidr` that each node receives. Default: 24 for IPv4, 64 for IPv6.
+    /// Prefix length of each node's pod IP range, which is allocated from `pod_cidr`. Default: 24 for IPv4, 64 for
+    /// IPv6.
     pub node_mask: Option<u8>,
-    /// Set this if pod IP addresses are routed between clusters. An overlap with another cluster's pod CIDR is then an
-    /// error instead of a warning. Default: `false`.
+    /// Whether pod IP addresses are routed between clusters. If `true`, a pod CIDR that overlaps another cluster's pod
+    /// CIDR is an error instead of a warning. Default: `false`.
     #[or_default]
     pub routable_pods: bool,
 }

@@ -12,29 +12,30 @@ use crate::{Code, Erase, Finding, ManagedBy, OnDrainDeadline, OnNoSpare, Pct, St
 #[serde(deny_unknown_fields)]
 #[read(check = in_mib)]
 pub struct MachineRequirements {
-    /// MAAS resource pool to allocate from. An empty string allows any resource pool.
+    /// MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool.
     pub resource_pool: String,
     /// MAAS availability zones to spread the nodes across. Default: any zone.
     #[or_default]
     pub availability_zones: Vec<String>,
-    /// Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. The engine also spreads
-    /// nodes across these domains. Palette and Cluster API ignore it.
+    /// Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With
+    /// `managed_by: engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and
+    /// Cluster API ignore this field.
     pub spread_by: Option<String>,
-    /// Minimum number of CPU cores.
+    /// Minimum number of CPU cores that a machine must have.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub min_cpu: u32,
-    /// Minimum memory, in MiB.
+    /// Minimum memory that a machine must have, in MiB.
     pub min_memory_mib: u32,
-    /// Minimum size of the boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also use a
-    /// tag or a resource pool. Default: no minimum.
+    /// Minimum size of a machine's boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also
+    /// select them with a MAAS tag or resource pool. Default: no minimum.
     #[or_default]
     pub min_disk_gb: u32,
-    /// CPU architecture: `amd64` or `arm64`. Palette does not select machines by architecture, so also use a tag or a
-    /// resource pool. Default: `amd64`.
+    /// CPU architecture of the machines: `amd64` or `arm64`. Palette does not select machines by architecture, so also
+    /// select them with a MAAS tag or resource pool. Default: `amd64`.
     #[or_default]
     pub arch: Arch,
-    /// MAAS tags that a machine must have. All listed tags are required, but Palette versions before 4.9.14 send only
-    /// the last tag to MAAS. Default: none.
+    /// MAAS tags that a machine must have. A machine needs all of the listed tags, but Palette versions before 4.9.14
+    /// request only the last tag from MAAS. Default: none.
     #[or_default]
     pub tags: Vec<String>,
 }
@@ -108,10 +109,10 @@ pub fn reserved_for(pool: &str, on_vm_hosts: bool) -> Option<String> {
 /// CPU architecture of a pool's machines.
 #[plain(Copy, Default, Eq, Read)]
 pub enum Arch {
-    /// 64-bit x86.
+    /// The 64-bit x86 architecture.
     #[default]
     Amd64,
-    /// 64-bit ARM.
+    /// The 64-bit ARM architecture.
     Arm64,
 }
 
@@ -131,8 +132,8 @@ impl Arch {
 #[serde(deny_unknown_fields)]
 #[read(check = of_control_plane)]
 pub struct ControlPlaneDocument {
-    /// Name of the control-plane pool. The engine names its nodes `{name}-1`, `{name}-2` and so on.
-    /// Default: `control-plane`.
+    /// Name of the control-plane pool. With `managed_by: engine`, the pool's nodes are named `{name}-1`, `{name}-2` and
+    /// so on. Default: `control-plane`.
     #[serde(default = "control_plane_name")]
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
@@ -140,13 +141,15 @@ pub struct ControlPlaneDocument {
     pub size: u32,
     /// Constraints for allocating the pool's MAAS machines.
     pub machines: MachineRequirements,
-    /// Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
-    /// 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    /// Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
+    /// API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
+    /// series. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub in_memory: bool,
-    /// Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
-    /// with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
+    /// Run the nodes as virtual machines that MAAS creates on its VM hosts. For virtual nodes, the minimums in
+    /// `machines` set the size of each VM, and the disk defaults to 60 GB. The resource pool, zones and tags in
+    /// `machines` select the VM hosts. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub on_vm_hosts: bool,
@@ -154,19 +157,21 @@ pub struct ControlPlaneDocument {
     /// Default: `expand_first`.
     #[or_default]
     pub rolling_update: Strategy,
-    /// What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
-    /// and Cluster API always wait once the update has started. Default: `wait`.
+    /// Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
+    /// `fallback_contract` or `refuse`. After an update has started, Palette and Cluster API always wait for a free
+    /// machine. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
-    /// Time allowed for draining a node, in seconds. Palette ignores it. Default: 900.
+    /// Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900.
     #[serde(default = "drain_deadline")]
     pub drain_deadline_s: u32,
-    /// What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
-    /// PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+    /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+    /// node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
-    /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
-    /// Palette and Cluster API, the MAAS settings apply. Default: `none`.
+    /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
+    /// `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    /// `none`.
     #[or_default]
     pub erase: Erase,
     /// Kubernetes labels to set on the pool's nodes. Default: none.
@@ -178,11 +183,11 @@ pub struct ControlPlaneDocument {
     /// Allow workloads to be scheduled on the control-plane nodes. Default: `false`.
     #[or_default]
     pub allow_workloads: bool,
-    /// Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. Default: `false`.
+    /// Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. Default: `false`.
     #[or_default]
     pub allow_large_control_plane: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
-    /// disables replacement. Only used with Cluster API. Default: `40%`.
+    /// disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
     // Left out where it says nothing new: documents that are stored or agreed to stay the same.
     #[serde(default = "max_unhealthy", skip_serializing_if = "is_max_unhealthy")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
@@ -194,29 +199,33 @@ pub struct ControlPlaneDocument {
 #[serde(deny_unknown_fields)]
 #[read(check = of_workers)]
 pub struct WorkerPoolDocument {
-    /// Name of the pool, which must be unique in the cluster. The engine names its nodes `{name}-1`, `{name}-2` and so
-    /// on.
+    /// Name of the pool, which must be unique in the cluster. With `managed_by: engine`, the pool's nodes are named
+    /// `{name}-1`, `{name}-2` and so on.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// Number of nodes. If `min_size` and `max_size` are set, this is only the initial size, and the cluster autoscaler
-    /// changes it afterwards.
+    /// Number of nodes in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and the
+    /// cluster autoscaler resizes the pool afterwards.
     pub size: u32,
-    /// Minimum number of nodes for autoscaling. Requires `max_size`.
+    /// Minimum number of nodes for autoscaling. If you set this field, also set `max_size`.
     pub min_size: Option<u32>,
-    /// Maximum number of nodes for autoscaling. Requires `min_size`, and an autoscaler that runs in the cluster.
+    /// Maximum number of nodes for autoscaling. Autoscaling also requires `min_size`, and a cluster autoscaler that
+    /// runs in the cluster.
     pub max_size: Option<u32>,
-    /// Hostnames of the nodes to remove first when the pool is scaled down. By default, the back end chooses the nodes.
+    /// Hostnames of the nodes to remove first when the pool is scaled down. By default, Palette or Cluster API chooses
+    /// which nodes to remove.
     #[or_default]
     pub remove_first: Vec<String>,
     /// Constraints for allocating the pool's MAAS machines.
     pub machines: MachineRequirements,
-    /// Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
-    /// 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    /// Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
+    /// API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
+    /// series. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub in_memory: bool,
-    /// Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
-    /// with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
+    /// Run the nodes as virtual machines that MAAS creates on its VM hosts. For virtual nodes, the minimums in
+    /// `machines` set the size of each VM, and the disk defaults to 60 GB. The resource pool, zones and tags in
+    /// `machines` select the VM hosts. Default: `false`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub on_vm_hosts: bool,
@@ -224,35 +233,37 @@ pub struct WorkerPoolDocument {
     /// `max_unavailable`. Default: `expand_first`.
     #[or_default]
     pub rolling_update: Strategy,
-    /// What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
-    /// and Cluster API always wait once the update has started. Default: `wait`.
+    /// Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
+    /// `fallback_contract` or `refuse`. After an update has started, Palette and Cluster API always wait for a free
+    /// machine. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
-    /// Maximum number of nodes that are replaced at the same time. Palette uses only `rolling_update` for this.
-    /// Default: 1.
+    /// Maximum number of nodes that are replaced at the same time. Palette takes its limit from `rolling_update`
+    /// instead of this field. Default: 1.
     #[serde(default = "one")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_parallel: u32,
     /// Minimum time between two node replacements, in seconds. Default: 0.
     #[or_default]
     pub node_repave_interval_s: u32,
-    /// Do not replace the pool's outdated nodes. With Palette, the nodes keep their versions until you set this back to
-    /// `false`, and are replaced then. Default: `false`.
+    /// Do not replace the pool's outdated nodes. With Palette, the pool's nodes keep their current versions while this
+    /// field is `true`, and are replaced when you set it to `false`. Default: `false`.
     #[or_default]
     pub skip_update: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-    /// API, 0 disables replacement. Palette ignores it. Default: `40%`.
+    /// API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field. Default: `40%`.
     #[serde(default = "max_unhealthy")]
     pub max_unhealthy: Pct,
-    /// Time allowed for draining a node, in seconds. Palette ignores it. Default: 900.
+    /// Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900.
     #[serde(default = "drain_deadline")]
     pub drain_deadline_s: u32,
-    /// What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
-    /// PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+    /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+    /// node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
-    /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
-    /// Palette and Cluster API, the MAAS settings apply. Default: `none`.
+    /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
+    /// `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    /// `none`.
     #[or_default]
     pub erase: Erase,
     /// Kubernetes labels to set on the pool's nodes. Default: none.

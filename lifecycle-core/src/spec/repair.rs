@@ -22,24 +22,27 @@ pub struct Repair {
     /// Power-cycle a machine after it has been unreachable for this many seconds. Default: skip this step.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub power_cycle_after_s: Option<u32>,
-    /// Run `tests` on a machine after it has been unreachable for this many seconds. A machine that fails is not
-    /// started again. Default: skip this step.
+    /// Run the scripts in `repair.tests` on a machine after it has been unreachable for this many seconds. A machine
+    /// that fails a test is not started again. Default: skip this step.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub test_after_s: Option<u32>,
-    /// Names or tags of the MAAS testing scripts to run after `test_after_s`. Requires a MAAS admin API key.
+    /// Names or tags of the MAAS testing scripts to run on a machine that has been unreachable for `test_after_s`
+    /// seconds. Running the tests requires a MAAS admin API key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub tests: Vec<String>,
-    /// Suspend repairs while more than this number or percentage of the pool's machines are unreachable, because a
-    /// network failure is then more likely. The limit is never less than one machine. Default: `40%`.
+    /// Suspend repairs while more than this number or percentage of the pool's machines are unreachable. Many
+    /// unreachable machines suggest a network failure, which repairing the machines would not fix. The limit is never
+    /// less than one machine. Default: `40%`.
     #[serde(default = "some")]
     pub max_unhealthy: Pct,
-    /// Node label (`key=value`) that requests a restart. The label is removed after the restart. An empty string
-    /// disables such requests. Default: `nke.nvidia.com/reboot=requested-by-nvsentinel`.
+    /// Kubernetes label (`key=value`) that you set on a node to have its machine restarted. palette-maas removes the
+    /// label after the restart. An empty string disables restarts by label. Default:
+    /// `nke.nvidia.com/reboot=requested-by-nvsentinel`.
     #[serde(default = "restart_label")]
     pub restart_label: String,
-    /// Node label (`key=value`) that requests a replacement machine. An empty string disables such requests.
-    /// Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
+    /// Kubernetes label (`key=value`) that you set on a node to have its machine replaced. An empty string disables
+    /// replacement by label. Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
     #[serde(default = "replace_label")]
     pub replace_label: String,
 }

@@ -15,7 +15,7 @@ use crate::{Machine, MachineFilter, Machines};
 pub struct Applied {
     /// The system ID of the machine.
     pub system_id: String,
-    /// The hostname of the machine.
+    /// The hostname of the machine that the description was applied to.
     pub hostname: String,
     /// The steps that were run, in order. Empty if the machine was up to date.
     pub steps: Vec<String>,
@@ -30,7 +30,7 @@ pub struct Applied {
 pub struct Planned {
     /// The system ID of the machine.
     pub system_id: String,
-    /// The hostname of the machine.
+    /// The hostname of the machine that the plan is for.
     pub hostname: String,
     /// The differences from the description. Empty if the machine is up to date.
     pub differences: Vec<Difference>,

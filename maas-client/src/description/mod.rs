@@ -29,7 +29,7 @@ pub struct FilesystemDescription {
     pub fstype: String,
     /// The filesystem label.
     pub label: Option<String>,
-    /// The mount point.
+    /// The path at which to mount the filesystem.
     pub mount_point: Option<String>,
     /// The mount options, as in `/etc/fstab`.
     pub mount_options: Option<String>,
@@ -85,7 +85,7 @@ pub struct DiskDescription {
 pub struct RaidDescription {
     /// The name of the RAID, such as `md0`.
     pub name: String,
-    /// The RAID level.
+    /// The RAID level of the array.
     pub level: RaidLevel,
     /// The names of the member disks and partitions.
     pub devices: Vec<String>,
@@ -155,12 +155,12 @@ pub struct InterfaceDescription {
     /// Matches the interface with this MAC address.
     #[spelt(mac_address)]
     pub mac_address: Option<String>,
-    /// Minimum link speed, in Mbit/s.
+    /// Minimum link speed of the interface, in Mbit/s.
     pub min_link_speed: Option<u32>,
     /// The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet.
     #[of(Vlan)]
     pub vlan: Option<i64>,
-    /// The MTU, in bytes.
+    /// The interface's MTU, in bytes.
     pub mtu: Option<u32>,
     /// The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
     /// one link with the mode `link_up`.
@@ -174,9 +174,9 @@ pub struct BondDescription {
     pub name: String,
     /// The names of the member interfaces.
     pub parents: Vec<String>,
-    /// The bonding mode.
+    /// The Linux bonding mode of the bond.
     pub mode: Option<BondMode>,
-    /// The MTU, in bytes.
+    /// The bond's MTU, in bytes.
     pub mtu: Option<u32>,
     /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
@@ -190,7 +190,7 @@ pub struct VlanDescription {
     /// The VLAN, as a VID or a MAAS VLAN ID.
     #[of(Vlan)]
     pub vlan: i64,
-    /// The MTU, in bytes.
+    /// The VLAN interface's MTU, in bytes.
     pub mtu: Option<u32>,
     /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
@@ -205,7 +205,7 @@ pub struct BridgeDescription {
     pub parent: String,
     /// The bridge type: a standard Linux bridge or Open vSwitch.
     pub kind: Option<BridgeType>,
-    /// The MTU, in bytes.
+    /// The bridge's MTU, in bytes.
     pub mtu: Option<u32>,
     /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
@@ -217,7 +217,7 @@ pub struct BridgeDescription {
 /// something, use `remove`, `remove_tags` or `only`.
 #[options]
 pub struct MachineDescription {
-    /// The hostname, without the domain.
+    /// The machine's hostname, without the domain.
     pub hostname: Option<String>,
     /// The name of the DNS domain.
     #[of(Domain)]
@@ -253,7 +253,7 @@ pub struct MachineDescription {
     pub volume_groups: Vec<VolumeGroupDescription>,
     /// The bcache devices to configure.
     pub bcaches: Vec<BcacheDescription>,
-    /// The physical network interfaces.
+    /// The machine's physical network interfaces.
     pub interfaces: Option<Vec<InterfaceDescription>>,
     /// The network bonds to configure.
     pub bonds: Vec<BondDescription>,

@@ -15,7 +15,7 @@ use super::{
 /// What to do with a machine whose deployment failed.
 #[open_enum]
 pub enum AfterFailure {
-    /// Release the machine.
+    /// Release a machine whose deployment failed.
     #[default]
     Release = "release",
     /// Mark the machine as Broken, so that it is not allocated again until it is repaired. Applies only if the

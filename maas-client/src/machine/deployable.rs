@@ -31,7 +31,7 @@ pub struct DeployProblem {
 pub struct DeployCheck {
     /// The system ID of the machine.
     pub system_id: String,
-    /// The hostname of the machine.
+    /// The hostname of the machine that was checked.
     pub hostname: String,
     /// Whether the check found no fatal problem.
     pub deployable: bool,

@@ -23,7 +23,7 @@ const LINES: usize = 5;
 /// A script that failed on a machine.
 #[model(key = "name")]
 pub struct FailedScript {
-    /// The name of the script.
+    /// The name of the script that failed.
     pub name: String,
     /// The final status of the script.
     pub status: ScriptStatus,
@@ -38,7 +38,7 @@ pub struct FailedScript {
 pub struct Diagnosis {
     /// The system ID of the machine.
     pub system_id: String,
-    /// The hostname of the machine.
+    /// The hostname of the diagnosed machine.
     pub hostname: String,
     /// The display name of the machine's status.
     pub status_name: String,

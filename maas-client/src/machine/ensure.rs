@@ -62,7 +62,7 @@ const NO_SERIAL: &[&str] = &[
 /// never matched with an IP address.
 #[options]
 pub struct EnsureMachine {
-    /// The architecture, such as `amd64`.
+    /// The machine's CPU architecture, such as `amd64`.
     pub architecture: String,
     /// The MAC addresses of the machine's NICs. Optional with the `ipmi` power type, because commissioning discovers
     /// them.

@@ -50,26 +50,26 @@ pub struct Gateway {
 /// The default gateways of a machine.
 #[model]
 pub struct DefaultGateways {
-    /// The default IPv4 gateway.
+    /// The machine's default IPv4 gateway.
     pub ipv4: Gateway,
-    /// The default IPv6 gateway.
+    /// The machine's default IPv6 gateway.
     pub ipv6: Gateway,
 }
 
 /// Hardware details reported by the firmware. A value that the firmware does not report is `Unknown`.
 #[model]
 pub struct HardwareInfo {
-    /// The system vendor.
+    /// The vendor of the machine.
     pub system_vendor: String,
-    /// The system's product name.
+    /// The machine's product name.
     pub system_product: String,
-    /// The system's product family.
+    /// The machine's product family.
     pub system_family: String,
-    /// The system's version.
+    /// The machine's product version.
     pub system_version: String,
-    /// The system's SKU.
+    /// The machine's SKU.
     pub system_sku: String,
-    /// The system's serial number.
+    /// The machine's serial number.
     pub system_serial: String,
     /// The CPU model.
     pub cpu_model: String,
@@ -81,19 +81,19 @@ pub struct HardwareInfo {
     pub mainboard_serial: String,
     /// The mainboard's version.
     pub mainboard_version: String,
-    /// The firmware vendor.
+    /// The vendor of the mainboard's firmware.
     pub mainboard_firmware_vendor: String,
-    /// The firmware release date.
+    /// The release date of the mainboard's firmware.
     pub mainboard_firmware_date: String,
-    /// The firmware's version.
+    /// The version of the mainboard's firmware.
     pub mainboard_firmware_version: String,
     /// The chassis vendor.
     pub chassis_vendor: String,
-    /// The chassis' type.
+    /// The type of the machine's chassis.
     pub chassis_type: String,
-    /// The chassis' serial number.
+    /// The serial number of the machine's chassis.
     pub chassis_serial: String,
-    /// The chassis' version.
+    /// The version of the machine's chassis.
     pub chassis_version: String,
 }
 
@@ -135,9 +135,9 @@ pub struct ConstraintMatches {
 pub struct Machine {
     /// The system ID: a permanent six-character identifier.
     pub system_id: String,
-    /// The hostname, without the domain.
+    /// The machine's hostname, without the domain.
     pub hostname: String,
-    /// The fully qualified domain name.
+    /// The machine's fully qualified domain name.
     pub fqdn: String,
     /// A description of the machine.
     pub description: String,
@@ -171,9 +171,9 @@ pub struct Machine {
     pub pool: Option<ResourcePool>,
     /// The tags of the machine.
     pub tag_names: Vec<String>,
-    /// The architecture, such as `amd64/generic`.
+    /// The machine's CPU architecture, such as `amd64/generic`.
     pub architecture: String,
-    /// The number of CPU cores.
+    /// The number of CPU cores in the machine.
     pub cpu_count: u32,
     /// The CPU speed, in MHz, or 0 if unknown.
     pub cpu_speed: u32,
@@ -229,19 +229,19 @@ pub struct Machine {
     pub boot_disk: Option<BlockDevice>,
     /// All block devices, both physical and virtual.
     pub blockdevice_set: Vec<BlockDevice>,
-    /// The physical disks.
+    /// The machine's physical disks.
     pub physicalblockdevice_set: Vec<BlockDevice>,
     /// The virtual block devices, such as logical volumes, RAIDs and bcaches.
     pub virtualblockdevice_set: Vec<BlockDevice>,
     /// The iSCSI block devices. Only reported before MAAS 3.0.
     pub iscsiblockdevice_set: Vec<BlockDevice>,
-    /// LVM volume groups.
+    /// The machine's LVM volume groups.
     pub volume_groups: Vec<VolumeGroup>,
-    /// Software RAIDs.
+    /// The machine's software RAIDs.
     pub raids: Vec<Raid>,
-    /// The bcache devices.
+    /// The machine's bcache devices.
     pub bcaches: Vec<Bcache>,
-    /// The bcache cache sets.
+    /// The machine's bcache cache sets.
     pub cache_sets: Vec<CacheSet>,
     /// Filesystems without a backing device, such as `tmpfs`.
     pub special_filesystems: Vec<Filesystem>,
@@ -291,7 +291,7 @@ pub struct Machine {
     pub node_type_name: String,
     /// Whether the machine is a data processing unit (DPU).
     pub is_dpu: bool,
-    /// The parent node, if any.
+    /// The parent node of the machine, if it has one.
     pub parent: Option<Reference>,
     /// The VM host that runs the machine, if it is a VM.
     pub pod: Option<Reference>,

@@ -94,10 +94,10 @@ pub struct MachineFilter {
     #[wire("not_arch")]
     #[since("3.3")]
     pub not_architecture: Option<Vec<String>>,
-    /// Minimum number of CPU cores.
+    /// Minimum number of CPU cores that a machine must have.
     #[wire("cpu_count")]
     pub min_cpu: Option<u32>,
-    /// Minimum memory, in MiB.
+    /// Minimum memory that a machine must have, in MiB.
     #[wire("mem")]
     pub min_memory_mib: Option<u64>,
     /// Only machines with disks that satisfy these constraints.
@@ -125,7 +125,7 @@ pub struct MachineFilter {
     pub fabrics: Option<Vec<String>>,
     /// Excludes machines connected to any of these fabrics.
     pub not_fabrics: Option<Vec<String>>,
-    /// Minimum link speed, in Mbit/s.
+    /// Minimum network link speed that a machine must have, in Mbit/s.
     #[wire("link_speed")]
     pub min_link_speed: Option<u32>,
     /// Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`.
@@ -159,13 +159,13 @@ pub struct AllocateOptions {
     /// Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
     #[wire("arch")]
     pub architecture: Option<Vec<String>>,
-    /// Minimum number of CPU cores.
+    /// Minimum number of CPU cores that a machine must have.
     #[wire("cpu_count")]
     pub min_cpu: Option<u32>,
-    /// Minimum memory, in MiB.
+    /// Minimum memory that a machine must have, in MiB.
     #[wire("mem")]
     pub min_memory_mib: Option<u64>,
-    /// Minimum CPU speed, in MHz.
+    /// Minimum CPU speed that a machine must have, in MHz.
     #[wire("cpu_speed")]
     pub min_cpu_speed_mhz: Option<u32>,
     /// Only machines that have all of these tags.
@@ -358,7 +358,7 @@ pub struct PowerOffOptions {
 /// The fields to update on a machine. Requires admin permissions.
 #[options]
 pub struct MachineUpdate {
-    /// The hostname, without the domain.
+    /// The machine's new hostname, without the domain.
     pub hostname: Option<String>,
     /// The name or ID of the DNS domain.
     #[of(Domain)]
@@ -371,7 +371,7 @@ pub struct MachineUpdate {
     /// The name of the resource pool.
     #[of(ResourcePool)]
     pub pool: Option<String>,
-    /// The architecture, such as `amd64/generic`.
+    /// The machine's CPU architecture, such as `amd64/generic`.
     pub architecture: Option<String>,
     /// The minimum kernel version that the machine may run.
     pub min_hwe_kernel: Patch<String>,
@@ -442,7 +442,7 @@ pub struct CommissionOptions {
     pub wait: Option<bool>,
     /// Whether to leave the machine powered on afterwards, with SSH access.
     pub enable_ssh: Option<bool>,
-    /// Whether to skip BMC configuration.
+    /// Whether commissioning skips BMC configuration.
     pub skip_bmc_config: Option<bool>,
     /// Whether to keep the existing network configuration.
     pub skip_networking: Option<bool>,
@@ -491,7 +491,7 @@ pub enum StorageLayout {
     Vmfs7 = "vmfs7",
     /// The custom layout that a commissioning script defined.
     Custom = "custom",
-    /// No storage configuration.
+    /// A layout that leaves all disks unconfigured.
     Blank = "blank",
 }
 
@@ -535,9 +535,9 @@ pub struct CloneOptions {
 /// Options for connecting to a chassis and enlisting its machines.
 #[options]
 pub struct AddChassisOptions {
-    /// The username for the chassis.
+    /// The username for logging in to the chassis.
     pub username: Option<String>,
-    /// The password for the chassis.
+    /// The password for logging in to the chassis.
     pub password: Option<Secret>,
     /// Whether to commission the enlisted machines immediately.
     pub accept_all: Option<bool>,

@@ -11,7 +11,7 @@ pub enum NodeStatus {
     New = (0, "new", "New"),
     /// MAAS is commissioning the machine to inventory its hardware.
     Commissioning = (1, "commissioning", "Commissioning"),
-    /// Commissioning failed.
+    /// MAAS failed to commission the machine.
     FailedCommissioning = (2, "failed_commissioning", "Failed commissioning"),
     /// MAAS cannot contact the machine.
     Missing = (3, "missing", "Missing"),
@@ -29,7 +29,7 @@ pub enum NodeStatus {
     Deploying = (9, "deploying", "Deploying"),
     /// The machine is allocated to a user but not yet deployed.
     Allocated = (10, "allocated", "Allocated"),
-    /// The deployment failed.
+    /// MAAS failed to deploy the machine.
     FailedDeployment = (11, "failed_deployment", "Failed deployment"),
     /// The machine is being released.
     Releasing = (12, "releasing", "Releasing"),
@@ -37,7 +37,7 @@ pub enum NodeStatus {
     FailedReleasing = (13, "failed_releasing", "Releasing failed"),
     /// MAAS is erasing the machine's disks.
     DiskErasing = (14, "disk_erasing", "Disk erasing"),
-    /// Erasing the disks failed.
+    /// MAAS failed to erase the machine's disks.
     FailedDiskErasing = (15, "failed_disk_erasing", "Failed disk erasing"),
     /// The machine is in rescue mode.
     RescueMode = (16, "rescue_mode", "Rescue mode"),
@@ -57,9 +57,9 @@ pub enum NodeStatus {
         "failed_exiting_rescue_mode",
         "Failed to exit rescue mode",
     ),
-    /// Hardware tests are running.
+    /// The machine is running hardware tests.
     Testing = (21, "testing", "Testing"),
-    /// Hardware tests failed.
+    /// The machine failed its hardware tests.
     FailedTesting = (22, "failed_testing", "Failed testing"),
 }
 

@@ -41,7 +41,7 @@ pub enum ChangeKind {
 /// A change to a machine, as reported by a watch.
 #[model(key = "system_id")]
 pub struct MachineChange {
-    /// The kind of change.
+    /// The kind of change that happened to the machine.
     pub kind: ChangeKind,
     /// The system ID of the machine.
     pub system_id: String,

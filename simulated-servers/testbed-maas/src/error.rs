@@ -14,9 +14,9 @@ pub enum TestbedError {
         "cannot listen on 127.0.0.1:{port}: {source}; choose another port, or 0 for any free one"
     )]
     Listen {
-        /// The requested port.
+        /// The TCP port that the simulator tried to listen on.
         port: u16,
-        /// The operating system's error.
+        /// The operating system error that caused the failure.
         source: std::io::Error,
     },
     /// The embedded inventory could not be read.

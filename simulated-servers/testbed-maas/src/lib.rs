@@ -313,7 +313,7 @@ impl Region {
         Ok(act(&mut state, at)?)
     }
 
-    /// Returns all machines.
+    /// Returns a summary of every simulated machine.
     #[must_use]
     pub fn machines(&self) -> Vec<MachineSummary> {
         self.machines_that(|_, _| true)
@@ -383,7 +383,7 @@ impl Region {
         })
     }
 
-    /// Returns all VM hosts.
+    /// Returns a summary of every simulated VM host.
     #[must_use]
     pub fn vm_hosts(&self) -> Vec<VmHostSummary> {
         vm_host::summaries(&self.state())

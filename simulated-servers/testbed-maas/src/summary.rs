@@ -16,13 +16,13 @@ use crate::Leftover;
 pub struct MachineSummary {
     /// The six-character MAAS system ID.
     pub system_id: String,
-    /// The hostname, without the domain.
+    /// The machine's hostname, without the domain.
     pub hostname: String,
-    /// The fully qualified domain name.
+    /// The machine's fully qualified domain name.
     pub fqdn: String,
     /// The name of the machine's status, such as `Failed deployment`.
     pub status: String,
-    /// The latest MAAS status message.
+    /// The machine's latest status message in MAAS.
     pub status_message: String,
     /// The reason for the machine's failure, if it has failed.
     pub error_description: String,
@@ -30,19 +30,19 @@ pub struct MachineSummary {
     pub owner: Option<String>,
     /// The `agent_name` passed when the machine was allocated, or an empty string.
     pub agent_name: String,
-    /// The workload annotations.
+    /// The machine's workload annotations.
     pub annotations: BTreeMap<String, String>,
-    /// The availability zone.
+    /// The name of the machine's availability zone.
     pub zone: String,
-    /// The resource pool.
+    /// The name of the machine's MAAS resource pool.
     pub pool: String,
-    /// The tags.
+    /// The names of the machine's tags.
     pub tags: Vec<String>,
-    /// The architecture, such as `amd64/generic`.
+    /// The machine's CPU architecture, such as `amd64/generic`.
     pub architecture: String,
-    /// CPU cores.
+    /// The number of CPU cores in the machine.
     pub cpu_count: u64,
-    /// Memory in MiB.
+    /// The machine's memory, in MiB.
     pub memory_mib: u64,
     /// Total size of all disks, in MB (10⁶ bytes).
     pub storage_mb: f64,
@@ -73,21 +73,21 @@ pub struct MachineSummary {
 pub struct VmHostSummary {
     /// The VM host's MAAS ID.
     pub id: u64,
-    /// The name.
+    /// The name of the VM host.
     pub name: String,
-    /// The availability zone.
+    /// The name of the VM host's availability zone.
     pub zone: String,
-    /// The resource pool.
+    /// The name of the VM host's MAAS resource pool.
     pub pool: String,
-    /// The tags.
+    /// The names of the VM host's tags.
     pub tags: Vec<String>,
     /// The system ID of the machine that runs the VM host. Empty if MAAS does not manage that machine.
     pub system_id: String,
-    /// Number of free CPU cores.
+    /// The number of free CPU cores on the VM host.
     pub cores: u64,
-    /// Free memory in MiB.
+    /// The VM host's free memory, in MiB.
     pub memory_mib: u64,
-    /// Free disk space in bytes.
+    /// The VM host's free disk space, in bytes.
     pub disk_bytes: u64,
 }
 

@@ -21,15 +21,15 @@ pub struct Timings {
     pub testing: Duration,
     /// Time to deploy a machine, from power-on to `Deployed`.
     pub deploy: Duration,
-    /// Time from `Releasing` to `Ready`.
+    /// Time that a machine takes to go from `Releasing` to `Ready`.
     pub release: Duration,
     /// Time for a quick disk erase.
     pub quick_erase: Duration,
     /// Time for a full disk erase.
     pub erase: Duration,
-    /// Time to enter rescue mode.
+    /// Time that a machine takes to enter rescue mode.
     pub rescue: Duration,
-    /// Time to exit rescue mode.
+    /// Time that a machine takes to exit rescue mode.
     pub rescue_exit: Duration,
     /// Time from `Deployed` until the machine is set to boot from disk instead of the network. [`Duration::MAX`] means
     /// never.

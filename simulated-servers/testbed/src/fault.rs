@@ -45,7 +45,7 @@ pub enum FaultKind {
     },
     /// Processes the request, then causes a Palette failure in the cluster or gateway that the request targets.
     Trouble {
-        /// The failure to cause.
+        /// The Palette failure to simulate.
         trouble: Trouble,
         /// The duration of the failure, in simulated seconds. Default: unlimited.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -175,7 +175,7 @@ pub struct OrderedFault {
     pub id: u64,
     /// Number of times that the fault has triggered.
     pub happened: u32,
-    /// The definition of the fault.
+    /// The definition of the injected fault.
     #[serde(flatten)]
     pub fault: Fault,
 }
@@ -217,7 +217,7 @@ impl Faults {
         id
     }
 
-    /// Returns all active faults.
+    /// Returns all injected faults that are still active.
     #[must_use]
     pub fn list(&self) -> Vec<OrderedFault> {
         self.orders().orders.clone()
@@ -231,7 +231,7 @@ impl Faults {
         orders.orders.len() < before
     }
 
-    /// Removes all faults.
+    /// Removes all injected faults.
     pub fn clear(&self) {
         self.orders().orders.clear();
     }

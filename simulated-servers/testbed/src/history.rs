@@ -20,7 +20,7 @@ pub struct SeenRequest {
     pub wall_ms: i64,
     /// Simulated time of arrival in milliseconds since the Unix epoch.
     pub sim_ms: i64,
-    /// The HTTP method.
+    /// The HTTP method of the recorded request.
     pub method: String,
     /// The path as sent, without the query.
     pub path: String,
@@ -69,7 +69,7 @@ impl History {
             .count()
     }
 
-    /// Clears the history.
+    /// Discards all recorded requests.
     pub fn clear(&self) {
         self.entries().requests.clear();
     }

@@ -372,7 +372,7 @@ impl Testbed {
         self.shared.describe()
     }
 
-    /// The simulated clock.
+    /// Returns the clock that controls simulated time.
     #[must_use]
     pub fn clock(&self) -> SimClock {
         self.shared.clock.clone()
@@ -396,7 +396,7 @@ impl Testbed {
         self.shared.region.clone()
     }
 
-    /// The simulated Palette.
+    /// Returns a handle for inspecting and controlling the simulated Palette.
     #[must_use]
     pub fn palette(&self) -> Palette {
         self.shared.palette.clone()

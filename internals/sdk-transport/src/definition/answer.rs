@@ -17,9 +17,9 @@ use crate::{Error, ErrorKind, List, Page, Secret};
 /// The text is [normalized](super::normal()): every field is present, under the name that all languages use.
 #[derive(Debug)]
 pub enum Answer {
-    /// A single JSON value.
+    /// A result that is a single JSON value, as text.
     Value(String),
-    /// The elements of a list.
+    /// A result that is a list, as its separate elements.
     Elements {
         /// The elements that were decoded successfully.
         items: Vec<Box<str>>,

@@ -24,13 +24,13 @@ pub struct Block<C: 'static> {
     pub doc: &'static str,
     /// The fields that identify the object that a handle acts on, such as `system_id`.
     pub keys: &'static [Field],
-    /// The calls in this block.
+    /// The API calls that the class offers.
     pub calls: &'static [Entry<C>],
 }
 
 /// One API call: its definition, and its implementation if that is hand-written.
 pub struct Entry<C: 'static> {
-    /// The call's metadata.
+    /// The name, arguments and documentation of the API call.
     pub definition: Definition,
     /// The hand-written implementation, or `None` if the request is built from the definition.
     pub by_hand: Option<ByHand<C>>,
@@ -43,7 +43,7 @@ pub type ByHand<C> = fn(C, Given) -> Pin<Box<dyn Future<Output = Result<Answer, 
 pub struct Definition {
     /// The operation name used in errors and traces, such as `machine.deploy`.
     pub name: &'static str,
-    /// The function's name, e.g. `deploy`.
+    /// The name of the call's Rust function, such as `deploy`.
     pub function: &'static str,
     /// The call's documentation, in Markdown.
     pub doc: &'static str,
@@ -102,7 +102,7 @@ impl Definition {
 /// Describes the HTTP request that a call sends.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// The HTTP method.
+    /// The HTTP method of the API operation.
     pub method: &'static str,
     /// The path relative to the API base URL, with argument names in braces. A `{+name}` argument can contain slashes.
     pub path: &'static str,
@@ -141,7 +141,7 @@ pub enum BytesAs {
     Base64,
     /// As file parts of a multipart form.
     File,
-    /// As the entire request body.
+    /// The binary argument is sent as the entire request body.
     Body,
 }
 
@@ -151,11 +151,11 @@ pub enum BytesAs {
 pub enum Right {
     /// No authentication. The request is sent without credentials.
     Anybody,
-    /// Any authenticated user.
+    /// Any authenticated user may make the call.
     User,
     /// The object's owner or an administrator.
     Owner,
-    /// Administrators only.
+    /// Only administrators may make the call.
     Administrator,
 }
 

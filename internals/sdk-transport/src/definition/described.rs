@@ -44,13 +44,13 @@ pub enum Type {
     CommaList,
     /// Any JSON value.
     Json,
-    /// Polling options. See [`WaitOptions`].
+    /// Options that control how a wait polls. See [`WaitOptions`].
     Wait,
-    /// An optional value.
+    /// A value of the inner type, or no value.
     Optional(&'static Self),
     /// A field of an update: a value sets it, `null` clears it, and omitting it keeps the current value.
     Patch(&'static Self),
-    /// A list.
+    /// A list of values of the inner type.
     List(&'static Self),
     /// A list that also reports the elements that could not be decoded. See [`List`].
     Elements(&'static Self),
@@ -58,11 +58,11 @@ pub enum Type {
     Pages(&'static Self),
     /// A map with string keys.
     Map(&'static Self),
-    /// An object with these fields.
+    /// An object with the fields of the given record.
     Record(RecordOf),
     /// One of several records, selected by the object's `type` field. The last record is the fallback.
     OneOf(&'static [(&'static str, RecordOf)]),
-    /// An enum with these values.
+    /// An enum with the given set of values.
     Choice(fn() -> &'static Choices),
 }
 
@@ -128,7 +128,7 @@ pub struct Field {
     pub wire: &'static str,
     /// The field's documentation, in Markdown, including units.
     pub doc: &'static str,
-    /// The field's type.
+    /// The type of the field's value.
     pub kind: Type,
     /// The record types that this field refers to by key. The field also accepts objects of these types. Empty if it is
     /// not a reference.
@@ -169,7 +169,7 @@ pub struct Record {
     pub module: &'static str,
     /// The type's documentation, in Markdown.
     pub doc: &'static str,
-    /// The fields, in declaration order.
+    /// The record's fields, in declaration order.
     pub fields: &'static [Field],
     /// The path of the key field that other objects use to refer to this object.
     pub key: Option<&'static str>,
@@ -259,7 +259,7 @@ impl Problem {
     }
 }
 
-/// Metadata for an enum.
+/// The name, documentation and values of an enum.
 pub struct Choices {
     /// The type's name in all languages.
     pub name: &'static str,
@@ -285,7 +285,7 @@ pub struct Choice {
     pub label: &'static str,
     /// The value's number in requests and responses, if it has one.
     pub number: Option<i64>,
-    /// The value's documentation.
+    /// The documentation of the enum value.
     pub doc: &'static str,
 }
 
@@ -306,7 +306,7 @@ impl Choices {
             .find(|value| letters(value.name) == wanted || letters(value.label) == wanted)
     }
 
-    /// Finds a value by number.
+    /// Finds the enum value that has the given numeric code.
     pub fn numbered(&self, number: i64) -> Option<&'static Choice> {
         self.values
             .iter()
@@ -360,7 +360,7 @@ impl<'de> Deserialize<'de> for Key {
 
 /// A struct that has [`Record`] metadata.
 pub trait Recorded {
-    /// Returns the struct's metadata.
+    /// Returns the struct's name, documentation and fields.
     fn record() -> &'static Record;
 }
 

@@ -15,7 +15,7 @@ use crate::input;
 /// Response fields that this version does not recognize.
 pub type Extra = Map<String, Value>;
 
-/// A response model.
+/// A struct that an API response is decoded into.
 pub trait Model: Recorded + Default {
     /// Serializes the fields under the names that all languages use.
     ///

@@ -28,9 +28,9 @@ const SEGMENTS: &AsciiSet = &SEGMENT.remove(b'/');
 /// The contents of a request, before the base URL and the API's encoding are applied.
 #[derive(Clone, Default)]
 pub struct Request {
-    /// The percent-encoded path.
+    /// The percent-encoded path of the request URL.
     pub path: String,
-    /// The query parameters, excluding `op`.
+    /// The request's query parameters, excluding the MAAS `op` parameter.
     pub query: Vec<(String, String)>,
     /// The fields of the request body, or `None` if the call sends no body.
     pub body: Option<Map<String, Value>>,

@@ -38,7 +38,7 @@ impl Default for Limits {
     }
 }
 
-/// Options that every client shares.
+/// Connection options that apply to both the MAAS client and the Palette client.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct ClientOptions {

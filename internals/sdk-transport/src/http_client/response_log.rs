@@ -17,9 +17,9 @@ use crate::BodyStream;
 pub struct ResponseMeta {
     /// The name of the operation that sent the request, such as `machine.deploy`.
     pub operation: String,
-    /// The HTTP status.
+    /// The HTTP status code of the response.
     pub status: u16,
-    /// The headers, redacted.
+    /// The response headers, with secrets redacted.
     pub headers: BTreeMap<String, String>,
     /// Number of attempts up to and including this response.
     pub attempts: u32,

@@ -37,7 +37,7 @@ pub trait Service: Send + Sync + 'static {
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The kind of the error.
+    /// The kind of error to report for the failed request.
     pub kind: ErrorKind,
     /// A one-sentence description of the problem.
     pub message: String,
@@ -98,7 +98,7 @@ pub struct Call {
     pub idempotent: bool,
     /// Whether the request is read-only. Default: true for GET and HEAD.
     pub reads: bool,
-    /// Overrides the client's [`timeout`](crate::ClientOptions::timeout).
+    /// The timeout for this call, which overrides the client's [`timeout`](crate::ClientOptions::timeout).
     pub timeout: Option<Duration>,
 }
 
@@ -147,7 +147,7 @@ impl Call {
         self
     }
 
-    /// Overrides the client's [`timeout`](crate::ClientOptions::timeout).
+    /// Sets a timeout for this call, which overrides the client's [`timeout`](crate::ClientOptions::timeout).
     #[must_use]
     pub fn timeout(mut self, timeout: Duration) -> Self {
         self.timeout = Some(timeout);

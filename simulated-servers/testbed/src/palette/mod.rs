@@ -376,7 +376,7 @@ impl Palette {
         self.state().tenant.project_uid.clone()
     }
 
-    /// The name of the project.
+    /// Returns the name of the simulated Palette's default project.
     #[must_use]
     pub fn project_name(&self) -> &'static str {
         tenant::PROJECT

@@ -23,7 +23,7 @@ pub struct Rules {
     pub scope: u16,
     /// Fully erase a machine's disks when it is released.
     pub erases_disks: bool,
-    /// Allow renaming a cluster.
+    /// Whether the simulated Palette allows a cluster to be renamed.
     pub renames_clusters: bool,
     /// Return a cloud account's API key in plain text when the account is read.
     pub shows_keys: bool,

@@ -222,7 +222,7 @@ pub struct PaletteUser {
     pub role: String,
     /// The email address to log in with.
     pub email: String,
-    /// The password.
+    /// The password that the simulated Palette user logs in with.
     pub password: String,
     /// An API key of this user.
     pub api_key: String,
