@@ -17,12 +17,12 @@ export abstract class Awaitable<T> {
     return this._begin().then(fulfilled, rejected);
   }
 
-  /** Same as `Promise.catch`. */
+  /** Handles a failure of the call, as `Promise.catch` does. */
   catch<B = never>(rejected?: ((reason: unknown) => B | PromiseLike<B>) | null): Promise<T | B> {
     return this._begin().catch(rejected);
   }
 
-  /** Same as `Promise.finally`. */
+  /** Runs a callback when the call succeeds or fails, as `Promise.finally` does. */
   finally(settled?: (() => void) | null): Promise<T> {
     return this._begin().finally(settled);
   }

@@ -313,7 +313,7 @@ function withLimits(document: object, own: object, options?: OperationOptions): 
 /** Thrown when an operation is stopped by its signal or by {@link Operation.stop}. `cause` is the signal's reason. */
 export class OperationStopped extends Error {
   override readonly name = 'AbortError';
-  /** The same code as Node's built-in `AbortError`. */
+  /** The error code, which is the same as that of Node's built-in `AbortError`. */
   readonly code = 'ABORT_ERR';
   /** The resources that the operation created, or may have created if the outcome of a request is unknown. */
   readonly created: Resource[];

@@ -69,39 +69,39 @@ pub struct Controller {
     pub current_testing_result_id: Option<i64>,
     /// The status of the commissioning scripts.
     pub commissioning_status: ScriptStatus,
-    /// The display name of `commissioning_status`.
+    /// The display name of the status of the commissioning scripts (`commissioning_status`).
     pub commissioning_status_name: String,
     /// The overall status of the hardware tests.
     pub testing_status: ScriptStatus,
-    /// The display name of `testing_status`.
+    /// The display name of the status of the hardware tests (`testing_status`).
     pub testing_status_name: String,
     /// The status of the CPU tests.
     pub cpu_test_status: ScriptStatus,
-    /// The display name of `cpu_test_status`.
+    /// The display name of the status of the CPU tests (`cpu_test_status`).
     pub cpu_test_status_name: String,
     /// The status of the memory tests.
     pub memory_test_status: ScriptStatus,
-    /// The display name of `memory_test_status`.
+    /// The display name of the status of the memory tests (`memory_test_status`).
     pub memory_test_status_name: String,
     /// The status of the network tests.
     pub network_test_status: ScriptStatus,
-    /// The display name of `network_test_status`.
+    /// The display name of the status of the network tests (`network_test_status`).
     pub network_test_status_name: String,
     /// The status of the storage tests.
     pub storage_test_status: ScriptStatus,
-    /// The display name of `storage_test_status`.
+    /// The display name of the status of the storage tests (`storage_test_status`).
     pub storage_test_status_name: String,
     /// The status of the network interface tests.
     pub interface_test_status: ScriptStatus,
-    /// The display name of `interface_test_status`.
+    /// The display name of the status of the interface tests (`interface_test_status`).
     pub interface_test_status_name: String,
     /// The status of the tests that are in no other category.
     pub other_test_status: ScriptStatus,
-    /// The display name of `other_test_status`.
+    /// The display name of the status of tests in no other category (`other_test_status`).
     pub other_test_status_name: String,
     /// The node type: 2 for a rack controller, 3 for a region controller, 4 for both.
     pub node_type: i64,
-    /// The display name of `node_type`.
+    /// The display name of the node type (`node_type`).
     pub node_type_name: String,
     /// The API path of the controller.
     pub resource_uri: String,

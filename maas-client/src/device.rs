@@ -46,7 +46,7 @@ pub struct Device {
     pub interface_set: Vec<Interface>,
     /// The node type. Always 1 for a device.
     pub node_type: i64,
-    /// The display name of `node_type`.
+    /// The display name of the node type (`node_type`).
     pub node_type_name: String,
     /// The API path of the device.
     pub resource_uri: String,

@@ -316,7 +316,8 @@ const NO_ENDPOINT: &str = "Unknown API endpoint";
 /// How an error begins if something else answers than MAAS.
 const NO_MAAS: &str = "no MAAS answers at ";
 
-/// Whether MAAS says that there is no such object. What else answers at a wrong URL is [`NotFound`](ErrorKind::NotFound), too.
+/// Returns whether the error is a response from MAAS that the object does not exist. Returns `false` for a
+/// [`NotFound`](ErrorKind::NotFound) error that comes from another server at a wrong URL.
 #[must_use]
 pub fn is_gone(error: &Error) -> bool {
     let is_path = [NO_ENDPOINT, NO_MAAS]

@@ -62,7 +62,7 @@ pub enum LinkMode {
 pub struct Link {
     /// The ID of this link between the interface and a subnet.
     pub id: i64,
-    /// How the IP address is assigned.
+    /// How the interface is assigned an IP address on the subnet.
     pub mode: LinkMode,
     /// The IP address, if one is assigned.
     pub ip_address: Option<String>,

@@ -15,7 +15,7 @@ pub struct IpAddress {
     pub ip: Option<String>,
     /// How the address was allocated, such as 4 (reserved by a user) or 6 (discovered).
     pub alloc_type: i64,
-    /// The display name of `alloc_type`.
+    /// The display name of the IP address's allocation type (`alloc_type`).
     pub alloc_type_name: String,
     /// The subnet that contains the IP address.
     pub subnet: Option<Subnet>,

@@ -26,11 +26,11 @@ pub struct NodeDevice {
     pub system_id: String,
     /// The bus that the device is attached to.
     pub bus: Bus,
-    /// The display name of `bus`.
+    /// The display name of the device's bus type (`bus`).
     pub bus_name: String,
     /// The hardware category of the device, such as storage, network or GPU.
     pub hardware_type: HardwareType,
-    /// The display name of `hardware_type`.
+    /// The display name of the hardware category (`hardware_type`).
     pub hardware_type_name: String,
     /// The device's vendor ID, in hexadecimal.
     pub vendor_id: String,

@@ -86,7 +86,7 @@ pub struct Script {
     pub type_name: String,
     /// The hardware category that the script applies to.
     pub hardware_type: HardwareType,
-    /// The display name of `hardware_type`.
+    /// The display name of the hardware category (`hardware_type`).
     pub hardware_type_name: String,
     /// Tags that can be used to select the script.
     pub tags: Vec<String>,

@@ -38,7 +38,7 @@ pub struct ScriptResult {
     pub name: String,
     /// The status of the script run.
     pub status: ScriptStatus,
-    /// The display name of `status`.
+    /// The display name of the script status (`status`).
     pub status_name: String,
     /// The exit status of the script.
     pub exit_status: Option<i64>,
@@ -90,7 +90,7 @@ pub struct ScriptSet {
     pub type_name: String,
     /// The overall status, which is the worst status of any script in the set.
     pub status: ScriptStatus,
-    /// The display name of `status`.
+    /// The display name of the script status (`status`).
     pub status_name: String,
     /// When the first script in the set started.
     pub started: Option<Timestamp>,

@@ -171,7 +171,7 @@ impl BootResources {
 }
 
 impl BootResources {
-    /// Like [`BootResources::upload`], but reads from any seekable source.
+    /// Uploads a custom image as [`BootResources::upload`] does, but reads the image from any seekable source.
     ///
     /// The content is read twice, because MAAS needs the checksum first. Write a stream to a temporary file before you
     /// upload it.

@@ -78,7 +78,7 @@ pub struct BackupsStatus {
 pub struct BackupRequest {
     /// The user or system component that made the request.
     pub actor: Option<Actor>,
-    /// What the backups include.
+    /// The Kubernetes resources that the backups include.
     #[wire("backupConfig")]
     pub content: Option<BackupContent>,
     /// The location where the backups are stored.

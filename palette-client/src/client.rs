@@ -550,7 +550,8 @@ impl ClientBuilder {
         Self::from_vars(sdk_transport::environment::text)
     }
 
-    /// Like [`ClientBuilder::from_env`], but reads the variables through `var` instead of the process environment.
+    /// Creates a builder from the same variables as [`ClientBuilder::from_env`], but reads them through `var` instead
+    /// of the process environment.
     ///
     /// # Errors
     /// The same errors as [`ClientBuilder::from_env`].

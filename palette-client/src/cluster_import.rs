@@ -59,8 +59,8 @@ impl Clusters {
     #[post("/v1/spectroclusters/maas/import", answer = "uid")]
     pub async fn import_existing(&self, options: &ImportOptions) -> Result<String, Error>;
 
-    /// Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
-    /// [`Clusters::import_existing`].
+    /// Registers an existing cluster on any cloud for import and returns its UID. In all other respects, this call
+    /// behaves like [`Clusters::import_existing`].
     ///
     /// Calls `POST /v1/spectroclusters/generic/import`.
     #[post("/v1/spectroclusters/generic/import", answer = "uid")]

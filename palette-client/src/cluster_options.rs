@@ -342,10 +342,10 @@ impl ProfilesOptions {
 /// A filter for listing clusters. A cluster must match every field that you set. Mirrors `v1SearchFilterSummarySpec`.
 #[options(filter, finish = search)]
 pub struct ClusterFilter {
-    /// Only results with exactly this name.
+    /// Only clusters with exactly this name.
     #[wire("filter/name")]
     pub name: Option<String>,
-    /// Only results whose name contains this text.
+    /// Only clusters whose name contains this text.
     #[wire("filter/nameContains")]
     pub name_contains: Option<String>,
     /// Only clusters of this cloud type, such as `maas`.

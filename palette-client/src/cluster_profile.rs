@@ -141,22 +141,22 @@ pub struct ClusterProfileSummary {
 /// A filter for listing cluster profiles. Mirrors `v1ClusterProfileFilterSpec`.
 #[options(filter)]
 pub struct ClusterProfileFilter {
-    /// Only results with exactly this name.
+    /// Only cluster profiles with exactly this name.
     #[wire("filter/profileName/eq")]
     pub name: Option<String>,
-    /// Only results whose name contains this text.
+    /// Only cluster profiles whose name contains this text.
     #[wire("filter/profileName/contains")]
     pub name_contains: Option<String>,
     /// Only profiles with exactly this version.
     #[wire("filter/version/eq")]
     pub version: Option<String>,
-    /// Only results for these cloud types, such as `maas`.
+    /// Only cluster profiles for these cloud types, such as `maas`.
     #[wire("filter/environment")]
     pub clouds: Option<Vec<String>>,
     /// Only profiles of these types.
     #[wire("filter/profileType")]
     pub kinds: Option<Vec<ProfileType>>,
-    /// Only results that have one of these tags.
+    /// Only cluster profiles that have one of these tags.
     #[wire("filter/tags/eq")]
     pub tags: Option<Vec<String>>,
 }

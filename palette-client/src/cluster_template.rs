@@ -343,13 +343,13 @@ pub struct VariableClusterValues {
 /// A filter for listing cluster templates. Mirrors `v1ClusterTemplatesFilterSpec`.
 #[options(filter)]
 pub struct ClusterTemplateFilter {
-    /// Only results with exactly this name.
+    /// Only cluster templates with exactly this name.
     #[wire("filter/clusterTemplateName/eq")]
     pub name: Option<String>,
-    /// Only results whose name contains this text.
+    /// Only cluster templates whose name contains this text.
     #[wire("filter/clusterTemplateName/contains")]
     pub name_contains: Option<String>,
-    /// Only results for these cloud types, such as `maas`.
+    /// Only cluster templates for these cloud types, such as `maas`.
     #[wire("filter/cloudType")]
     pub clouds: Option<Vec<Cloud>>,
     /// Only templates that use the policy with this UID.
@@ -358,7 +358,7 @@ pub struct ClusterTemplateFilter {
     /// Only templates in the project with this UID.
     #[wire("filter/projectUid/eq")]
     pub project_uid: Option<String>,
-    /// Only results that have one of these tags.
+    /// Only cluster templates that have one of these tags.
     #[wire("filter/tags/eq")]
     pub tags: Option<Vec<String>>,
 }

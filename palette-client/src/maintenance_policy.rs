@@ -108,13 +108,13 @@ pub struct MaintenanceWindowOptions {
 /// A filter for listing maintenance policies. Mirrors `v1SpcPolicyFilterSpec`.
 #[options(filter)]
 pub struct MaintenancePolicyFilter {
-    /// Only results with exactly this name.
+    /// Only maintenance policies with exactly this name.
     #[wire("filter/policyName/eq")]
     pub name: Option<String>,
-    /// Only results whose name contains this text.
+    /// Only maintenance policies whose name contains this text.
     #[wire("filter/policyName/contains")]
     pub name_contains: Option<String>,
-    /// Only results that have one of these tags.
+    /// Only maintenance policies that have one of these tags.
     #[wire("filter/tags/eq")]
     pub tags: Option<Vec<String>>,
 }

@@ -411,10 +411,10 @@ pub struct PackFilter {
 /// A filter for searching packs. Mirrors `v1PackFilterSpec`.
 #[options(filter)]
 pub struct PackSearch {
-    /// Only results with exactly this name.
+    /// Only packs with exactly this name.
     #[wire("filter/name/eq")]
     pub name: Option<String>,
-    /// Only results whose name contains this text.
+    /// Only packs whose name contains this text.
     #[wire("filter/name/contains")]
     pub name_contains: Option<String>,
     /// Only packs whose display name contains this text.
@@ -426,7 +426,7 @@ pub struct PackSearch {
     /// Only packs of these types, such as Helm charts.
     #[wire("filter/type")]
     pub kinds: Option<Vec<PackType>>,
-    /// Only results for these cloud types, such as `maas`.
+    /// Only packs for these cloud types, such as `maas`.
     #[wire("filter/environment")]
     pub clouds: Option<Vec<String>>,
     /// Only packs in the registries with these UIDs.

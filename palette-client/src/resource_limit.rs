@@ -70,7 +70,7 @@ pub struct ResourceLimit {
     pub kind: Option<LimitedResource>,
     /// The display name of the resource kind.
     pub label: String,
-    /// Maximum number of resources of this kind.
+    /// Maximum number of resources of the type that `kind` names.
     pub limit: f64,
     /// The highest limit that can be set.
     pub max_limit: f64,
@@ -81,7 +81,7 @@ pub struct ResourceLimit {
 pub struct ResourceLimitOptions {
     /// The kind of resource that the limit applies to.
     pub kind: LimitedResource,
-    /// Maximum number of resources of this kind.
+    /// Maximum number of resources of the type that `kind` names.
     pub limit: u32,
 }
 

@@ -127,7 +127,7 @@ pub struct UserOptions {
     /// The name of the user.
     #[wire("metadata/name")]
     pub name: String,
-    /// The user's email address. Palette sends the invitation there.
+    /// The user's email address, to which Palette sends the invitation.
     #[wire("spec/emailId")]
     pub email: String,
     /// The user's first name.
@@ -193,10 +193,10 @@ pub struct UserFilter {
 /// A filter for searching users. Mirrors `v1UsersFilterSpec`.
 #[options(filter)]
 pub struct UserSearch {
-    /// Only results with exactly this name.
+    /// Only users with exactly this name.
     #[wire("filter/name/eq")]
     pub name: Option<String>,
-    /// Only results whose name contains this text.
+    /// Only users whose name contains this text.
     #[wire("filter/name/contains")]
     pub name_contains: Option<String>,
     /// Only the user with exactly this email address.

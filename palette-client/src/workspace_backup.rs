@@ -81,7 +81,7 @@ pub struct WorkspaceBackupResult {
     /// The backup of each cluster in the workspace.
     #[wire("clusterBackupRefs")]
     pub clusters: Vec<WorkspaceClusterBackup>,
-    /// What the backup includes.
+    /// The Kubernetes resources that the workspace backup includes.
     #[wire("config")]
     pub content: Option<WorkspaceBackupContent>,
     /// When the backup was requested.

@@ -246,7 +246,7 @@ const GATEWAY: Table<&str> = &[
     ),
     (
         "/kubernetes_version",
-        "This field is validated but not sent to Palette. Palette selects the gateway's Kubernetes version.",
+        "palette-maas reads this field only when it validates the document. Palette selects the gateway's Kubernetes version.",
     ),
     (
         "/palette/url /palette/api_key",

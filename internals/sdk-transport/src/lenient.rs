@@ -37,7 +37,7 @@ where
     Ok(optional_integer(deserializer)?.unwrap_or_default())
 }
 
-/// Like [`integer()`], with `None` for `null` and `""`.
+/// Deserializes an optional integer with the rules of [`integer()`]. Returns `None` for `null` and `""`.
 ///
 /// # Errors
 /// As [`integer()`].

@@ -43,7 +43,8 @@ pub struct Record {
     pub fields: Map<String, Value>,
 }
 
-/// As one line: `zone.list: call ended (attempts=1, duration_ms=3, method=GET, path=zones/, status=200)`.
+/// Formats the log record as one line:
+/// `zone.list: call ended (attempts=1, duration_ms=3, method=GET, path=zones/, status=200)`.
 impl fmt::Display for Record {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(operation) = self.fields.get("operation").and_then(Value::as_str) {

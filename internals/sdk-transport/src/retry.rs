@@ -40,12 +40,12 @@ pub enum Outcome {
     Final,
     /// The request did not reach the server, or the response proves that it had no effect.
     NotCarriedOut {
-        /// The delay that the server asked for.
+        /// The delay before a retry that the server requested in its response.
         retry_after: Option<Duration>,
     },
     /// The request may have taken effect: the connection broke, the request timed out, or the response is inconclusive.
     Unknown {
-        /// The delay that the server asked for.
+        /// The delay before a retry that the server requested in its response.
         retry_after: Option<Duration>,
     },
 }

@@ -414,7 +414,7 @@ pub struct PoolSpec {
     /// Rolling update strategy for replacing outdated nodes. Default: `expand_first`.
     #[or_default]
     pub strategy: Strategy,
-    /// What an Expand First update does if no spare machine matches. Default: `wait`.
+    /// Action to take if an Expand First rolling update finds no free machine for the new node. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
     /// Maximum number of nodes that are replaced at the same time. Must be at least 1, and exactly 1 for a control
@@ -437,7 +437,7 @@ pub struct PoolSpec {
     #[serde(default = "num::<900>", skip_serializing_if = "is_num::<900>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub drain_deadline_s: u32,
-    /// What to do if a drain exceeds `drain_deadline_s`. Default: `wait`.
+    /// Action to take if draining a node takes longer than `drain_deadline_s`. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
     /// How to erase the disks when a machine is released. Default: `none`.
@@ -464,8 +464,7 @@ pub struct PoolSpec {
     /// Minimum size of a machine's boot disk, in GB. Default: 0.
     #[or_default]
     pub min_disk_gb: u32,
-    /// Required CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any
-    /// architecture.
+    /// CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any architecture.
     pub arch: Option<String>,
     /// MAAS tags that a machine must have. A machine needs all of the listed tags.
     #[or_default]
@@ -695,7 +694,7 @@ pub enum Strategy {
     },
 }
 
-/// What an Expand First update does if no spare machine matches the pool.
+/// Action to take if an Expand First rolling update finds no free machine for the new node.
 #[plain(Copy, Default, Eq, Read)]
 pub enum OnNoSpare {
     /// Wait until a spare machine is available.
@@ -708,7 +707,7 @@ pub enum OnNoSpare {
     Refuse,
 }
 
-/// What to do if a drain exceeds its deadline.
+/// Action to take if draining a node takes longer than the pool's drain deadline.
 #[plain(Copy, Default, Eq, Read)]
 pub enum OnDrainDeadline {
     /// Keep waiting until the drain completes.

@@ -27,7 +27,7 @@ pub struct Machine {
     /// Name of the machine's MAAS resource pool.
     #[or_default]
     pub resource_pool: String,
-    /// CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`.
+    /// CPU architecture of the machine in MAAS notation, such as `amd64/generic`.
     #[or_default]
     pub arch: String,
     /// Number of CPU cores in the machine.

@@ -179,7 +179,7 @@ pub struct Drain {
     pub blocker: Option<String>,
 }
 
-/// Who started a node's drain.
+/// The party that started draining a node.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum DrainBy {
     /// The node is not being drained.

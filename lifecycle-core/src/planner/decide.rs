@@ -42,7 +42,8 @@ pub fn decide(world: &World) -> Decision {
     decide_by(Planner::Engine, world)
 }
 
-/// Like [`decide`], but with a choice of rules. [`Planner::ClusterApi`] returns what Cluster API or Palette would do.
+/// Returns the next actions for `world`, as [`decide`] does, but follows the rules of the given planner.
+/// [`Planner::ClusterApi`] returns what Cluster API or Palette would do.
 #[must_use]
 pub fn decide_by(planner: Planner, world: &World) -> Decision {
     decide_saying(planner, world, Saying::Everything)

@@ -11,7 +11,8 @@ pub enum SecretSource {
     Env(String),
     /// Read the secret from the file at this path, ignoring leading and trailing whitespace.
     File(String),
-    /// Prompt for the secret when the document is applied.
+    /// Supply the secret when you apply the document. The CLI prompts for `maas.api_key`. For `palette.api_key`, the
+    /// CLI uses the Palette API key that it is already configured with.
     Prompt,
 }
 

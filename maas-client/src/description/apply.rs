@@ -287,7 +287,8 @@ impl MachineHandle {
         }
     }
 
-    /// Like [`MachineHandle::describe`], but returns a typed [`MachineDescription`].
+    /// Returns the machine's current configuration, as [`MachineHandle::describe`] does, but as a typed
+    /// [`MachineDescription`].
     ///
     /// # Errors
     /// The same errors as [`MachineHandle::get`].

@@ -135,7 +135,7 @@ pub struct BcacheDescription {
 /// The desired IP configuration of an interface on one subnet.
 #[options]
 pub struct LinkDescription {
-    /// How the IP address is assigned.
+    /// How the interface is assigned an IP address on the subnet.
     pub mode: LinkMode,
     /// The ID, CIDR or name of the subnet.
     #[of(Subnet)]

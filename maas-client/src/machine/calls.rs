@@ -47,8 +47,8 @@ impl Machines {
     #[get("machines/")]
     pub async fn list(&self, filter: &MachineFilter) -> Result<List<Machine>, Error>;
 
-    /// Like [`Machines::list`], but deserializes each machine into your own type. Reading only the fields you need is
-    /// faster and uses less memory.
+    /// Lists machines as [`Machines::list`] does, but deserializes each machine into your own type. Reading only the
+    /// fields you need is faster and uses less memory.
     ///
     /// ```no_run
     /// # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {

@@ -43,7 +43,7 @@ pub struct Diagnosis {
     /// The display name of the machine's status.
     pub status_name: String,
     /// The failure message from MAAS, or empty if there is none. If the message only points to the installation log,
-    /// this is the end of that log.
+    /// this field holds the last lines of that log instead.
     pub reason: String,
     /// The scripts that failed in the most recent run.
     pub failed_scripts: Vec<FailedScript>,

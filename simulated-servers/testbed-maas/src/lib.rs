@@ -196,7 +196,7 @@ impl std::fmt::Debug for Region {
 }
 
 impl Region {
-    /// Creates a region from the recorded inventory and the settings in `beginning`.
+    /// Creates a simulated MAAS region from the simulator's built-in inventory and the settings in `beginning`.
     ///
     /// # Errors
     /// [`TestbedError`] if an extra object's path is not a MAAS list endpoint, or if there are too many machines.

@@ -50,9 +50,10 @@ pub struct Timings {
 }
 
 impl Timings {
-    /// Returns the timings of the recorded region.
+    /// Returns the timings of the real MAAS region from which the simulator's built-in inventory was captured.
     ///
-    /// Its machines changed status every three to four seconds, and it had no working rack controller.
+    /// That region's machines changed status every three to four seconds, and the region had no working rack
+    /// controller.
     #[must_use]
     pub fn recorded() -> Self {
         let step = Duration::from_millis(3500);
@@ -105,11 +106,13 @@ pub struct Beginning {
     pub seed: u64,
     /// Durations of machine operations, such as deployment.
     pub timings: Timings,
-    /// Whether every machine works. If false, the machines that failed in the recorded region also fail here.
+    /// Whether every simulated machine works. If `false`, the machines that are faulty in the simulator's built-in
+    /// inventory fail.
     pub healthy: bool,
     /// Minimum number of machines in the region.
     pub machines: usize,
-    /// A region snapshot whose lists replace the recorded lists.
+    /// A snapshot of a MAAS region. Each object list in the snapshot replaces the same list in the simulator's built-in
+    /// inventory.
     pub region: Arc<SavedRegion>,
     /// Extra objects to add to the region, keyed by the API path of their list.
     pub objects: Map<String, Value>,

@@ -122,14 +122,15 @@ impl TestbedBuilder {
         self
     }
 
-    /// Makes every machine work. By default, `node22`, `node23` and `node24` fail, as they did in the recorded region.
+    /// Makes every simulated machine work. By default, `node22`, `node23` and `node24` are faulty.
     #[must_use]
     pub fn healthy(mut self, healthy: bool) -> Self {
         self.healthy = healthy;
         self
     }
 
-    /// Sets the total number of machines, by adding copies of the free recorded machines.
+    /// Sets the total number of simulated machines, by adding copies of the free machines in the built-in inventory. By
+    /// default, the region has only the built-in machines.
     ///
     /// By default, the region has only the recorded machines.
     #[must_use]

@@ -124,7 +124,7 @@ impl<T: Serialize> Answered for Vec<T> {
     }
 }
 
-/// In clear: the other side hides it again.
+/// Serializes the secret in plain text. The language binding wraps the value as a secret again.
 impl Answered for Secret {
     fn answer(self) -> Result<Answer, Error> {
         Answer::of(self.expose())

@@ -112,7 +112,7 @@ pub struct Operation {
     pub idempotent: bool,
     /// Whether the request is read-only even though its HTTP method suggests a change.
     pub reads: bool,
-    /// How binary arguments are encoded.
+    /// How the operation's binary arguments are encoded in the request.
     pub bytes: BytesAs,
     /// The permission level that the call requires.
     pub right: Right,
@@ -137,9 +137,9 @@ pub struct Operation {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum BytesAs {
-    /// As base64 text in an ordinary field.
+    /// Binary arguments are sent as base64 text in ordinary fields.
     Base64,
-    /// As file parts of a multipart form.
+    /// Binary arguments are sent as file parts of a multipart form.
     File,
     /// The binary argument is sent as the entire request body.
     Body,
