@@ -33,7 +33,7 @@ export function validate(desired: Desired): Finding[] {
   return inWordsToo('Finding', JSON.parse(validateJson(stringify(desired))) as Finding[]);
 }
 
-/** Like {@link validate}, but takes and returns JSON text. */
+/** Validates a desired state as {@link validate} does, but takes and returns JSON text. */
 export function validateJson(desired: string): string {
   return run('validate', [desired]);
 }
@@ -47,7 +47,7 @@ export function planNetwork(input: NetworkInput): NetworkPlan {
   return inWordsToo('NetworkPlan', JSON.parse(planNetworkJson(stringify(input))) as NetworkPlan);
 }
 
-/** Like {@link planNetwork}, but takes and returns JSON text. */
+/** Calculates the IP addresses needed as {@link planNetwork} does, but takes and returns JSON text. */
 export function planNetworkJson(input: string): string {
   return run('plan_network', [input]);
 }
@@ -62,7 +62,7 @@ export function admit(request: Request, world: World): Admission {
   return inWordsToo('Admission', JSON.parse(admitJson(stringify(request), stringify(world))) as Admission);
 }
 
-/** Like {@link admit}, but takes and returns JSON text. */
+/** Checks whether a request is allowed as {@link admit} does, but takes and returns JSON text. */
 export function admitJson(request: string, world: string): string {
   return run('admit', [request, world]);
 }
@@ -75,7 +75,7 @@ export function decide(world: World): Decision {
   return JSON.parse(decideJson(stringify(world))) as Decision;
 }
 
-/** Like {@link decide}, but takes and returns JSON text. */
+/** Returns a cluster's next actions as {@link decide} does, but takes and returns JSON text. */
 export function decideJson(world: string): string {
   return run('decide', [world]);
 }
@@ -89,7 +89,7 @@ export function preview(world: World, request: Request | null = null, options: P
   return inWordsToo('Plan', JSON.parse(previewJson(stringify(world), stringify(request), stringify(options))) as Plan);
 }
 
-/** Like {@link preview}, but takes and returns JSON text. */
+/** Returns the plan for a request as {@link preview} does, but takes and returns JSON text. */
 export function previewJson(world: string, request = 'null', options = '{}'): string {
   return run('preview', [world, request, options]);
 }
@@ -103,7 +103,7 @@ export function rebuilds(before: ClusterDocument, after: ClusterDocument): Rebui
   return JSON.parse(rebuildsJson(stringify(before), stringify(after))) as Rebuild[];
 }
 
-/** Like {@link rebuilds}, but takes and returns JSON text. */
+/** Reports whether a change replaces nodes as {@link rebuilds} does, but takes and returns JSON text. */
 export function rebuildsJson(before: string, after: string): string {
   return run('rebuilds', [before, after]);
 }

@@ -23,10 +23,7 @@ export interface TestbedOptions {
   startTime?: Date | undefined;
   /** Serve HTTPS, with a certificate signed by the testbed's own CA. See {@link Testbed.caPem}. */
   tls?: boolean | undefined;
-  /**
-   * Make every machine work. By default, the machines that failed in the recorded MAAS region also fail in the
-   * simulator.
-   */
+  /** Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty. */
   healthy?: boolean | undefined;
   /**
    * Point every client that has no explicit `url` to this testbed and its simulated clock, until the testbed stops.

@@ -15,7 +15,7 @@ use crate::{
 /// A rack or region controller: a node that runs MAAS services.
 #[model(key = "system_id", names(Controller))]
 pub struct Controller {
-    /// The system ID: a permanent six-character identifier.
+    /// The controller's system ID, a permanent six-character identifier.
     pub system_id: String,
     /// The controller's hostname, without the domain.
     pub hostname: String,
@@ -45,7 +45,7 @@ pub struct Controller {
     pub cpu_count: u32,
     /// The CPU speed, in MHz, or 0 if unknown.
     pub cpu_speed: u32,
-    /// The amount of memory, in MiB.
+    /// The controller's memory, in MiB.
     pub memory: u64,
     /// The swap size, in bytes. `None` means the default size.
     pub swap_size: Option<u64>,
@@ -71,7 +71,7 @@ pub struct Controller {
     pub commissioning_status: ScriptStatus,
     /// The display name of the status of the commissioning scripts (`commissioning_status`).
     pub commissioning_status_name: String,
-    /// The overall status of the hardware tests.
+    /// The overall status of the controller's hardware tests.
     pub testing_status: ScriptStatus,
     /// The display name of the status of the hardware tests (`testing_status`).
     pub testing_status_name: String,

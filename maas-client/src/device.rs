@@ -30,7 +30,7 @@ pub struct Device {
     pub owner: Option<String>,
     /// The older name for `workload_annotations`. Has the same content.
     pub owner_data: BTreeMap<String, String>,
-    /// Key-value annotations set by the owner.
+    /// The key-value workload annotations that the device's owner has set.
     pub workload_annotations: BTreeMap<String, String>,
     /// The availability zone of the device.
     pub zone: Option<Zone>,

@@ -32,7 +32,7 @@ pub struct Discovery {
     pub mac_address: String,
     /// The NIC vendor, derived from the MAC address.
     pub mac_organization: Option<String>,
-    /// The hostname, if the host announced one.
+    /// The hostname of the discovered host, if the host announced one.
     pub hostname: Option<String>,
     /// The name of the fabric on which the host was observed.
     pub fabric_name: String,
@@ -49,7 +49,7 @@ pub struct Discovery {
 /// The result of starting a network scan.
 #[model]
 pub struct ScanResult {
-    /// A human-readable summary of the result.
+    /// A human-readable summary of the network scan request's result.
     pub result: String,
     /// The rack controllers that were asked to scan.
     pub scan_attempted_on: Vec<Reference>,

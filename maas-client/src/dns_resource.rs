@@ -42,7 +42,7 @@ pub struct DnsResource {
     pub address_ttl: Option<i64>,
     /// The IP addresses that the name resolves to.
     pub ip_addresses: Vec<IpAddress>,
-    /// The records other than address records.
+    /// The DNS records of this name, excluding its A and AAAA (address) records.
     pub resource_records: Vec<ResourceRecord>,
     /// The API path of the DNS resource.
     pub resource_uri: String,
@@ -77,7 +77,7 @@ pub struct CreateDnsResource {
 /// The fields to update on a DNS resource.
 #[options]
 pub struct UpdateDnsResource {
-    /// The new fully qualified domain name.
+    /// The DNS resource's new fully qualified domain name.
     pub fqdn: Option<String>,
     /// The IP addresses that the name resolves to.
     #[written(addresses)]

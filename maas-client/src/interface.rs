@@ -64,7 +64,7 @@ pub struct Link {
     pub id: i64,
     /// How the interface is assigned an IP address on the subnet.
     pub mode: LinkMode,
-    /// The IP address, if one is assigned.
+    /// The IP address of the link, if one is assigned.
     pub ip_address: Option<String>,
     /// The linked subnet. May be absent if the mode is `link_up`.
     pub subnet: Option<Subnet>,
@@ -141,7 +141,7 @@ pub enum BondMode {
     BalanceRr = "balance-rr",
     /// A hash of the source and destination selects the member.
     BalanceXor = "balance-xor",
-    /// Every packet is sent over all members.
+    /// The bond sends every packet over all of its member interfaces.
     Broadcast = "broadcast",
     /// IEEE 802.3ad link aggregation (LACP). Requires switch support.
     Lacp = "802.3ad",
@@ -157,9 +157,9 @@ pub enum XmitHashPolicy {
     /// Selects the bond member for a packet by hashing the MAC addresses.
     #[default]
     Layer2 = "layer2",
-    /// Hashes the MAC and IP addresses.
+    /// Selects the bond member for a packet by hashing the MAC and IP addresses.
     Layer2And3 = "layer2+3",
-    /// Hashes the IP addresses and ports.
+    /// Selects the bond member for a packet by hashing the IP addresses and ports.
     Layer3And4 = "layer3+4",
     /// Hashes the inner MAC and IP addresses of encapsulated traffic.
     Encap2And3 = "encap2+3",
@@ -214,7 +214,7 @@ pub struct CreateBond {
     pub accept_ra: Option<bool>,
     /// The Linux bonding mode of the bond.
     pub bond_mode: Option<BondMode>,
-    /// The link monitoring interval, in milliseconds. Default: 100.
+    /// How often the bond checks the links of its members, in milliseconds. Default: 100.
     pub bond_miimon: Option<u32>,
     /// The delay before a bond member is disabled after its link fails, in milliseconds.
     pub bond_downdelay: Option<u32>,

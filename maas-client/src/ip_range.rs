@@ -10,7 +10,7 @@ use crate::{Subnet, User};
 /// The purpose of an IP range.
 #[open_enum]
 pub enum IpRangeType {
-    /// MAAS leases these addresses through DHCP.
+    /// MAAS leases the range's IP addresses through DHCP.
     Dynamic = "dynamic",
     /// On a managed subnet, MAAS never assigns these addresses. On an unmanaged subnet, it assigns only these.
     #[default]

@@ -8,7 +8,7 @@ use sdk_transport::{
 /// The licence key for one release of an operating system, such as Windows.
 #[model]
 pub struct LicenseKey {
-    /// The operating system, such as `windows`.
+    /// The operating system that the key licenses, such as `windows`.
     pub osystem: String,
     /// The OS release that the key licenses, such as `win2012r2`.
     pub distro_series: String,

@@ -60,10 +60,10 @@ pub struct CreateRaid {
     pub name: Option<String>,
     /// The UUID of the RAID. Default: a generated UUID.
     pub uuid: Option<String>,
-    /// The IDs of the block devices to include.
+    /// The IDs of the block devices to include in the RAID.
     #[of(BlockDevice)]
     pub block_devices: Option<Vec<i64>>,
-    /// The IDs of the partitions to include.
+    /// The IDs of the partitions to include in the RAID.
     #[of(Partition)]
     pub partitions: Option<Vec<i64>>,
     /// The IDs of the block devices to use as spares.
@@ -81,10 +81,10 @@ pub struct UpdateRaid {
     pub name: Option<String>,
     /// The UUID of the RAID.
     pub uuid: Option<String>,
-    /// The IDs of the block devices to add.
+    /// The IDs of the block devices to add to the RAID.
     #[of(BlockDevice)]
     pub add_block_devices: Option<Vec<i64>>,
-    /// The IDs of the block devices to remove.
+    /// The IDs of the block devices to remove from the RAID.
     #[of(BlockDevice)]
     pub remove_block_devices: Option<Vec<i64>>,
     /// The IDs of the block devices to add as spares.
@@ -93,16 +93,16 @@ pub struct UpdateRaid {
     /// The IDs of the spare block devices to remove.
     #[of(BlockDevice)]
     pub remove_spare_devices: Option<Vec<i64>>,
-    /// The IDs of the partitions to add.
+    /// The IDs of the partitions to add to the RAID.
     #[of(Partition)]
     pub add_partitions: Option<Vec<i64>>,
-    /// The IDs of the partitions to remove.
+    /// The IDs of the partitions to remove from the RAID.
     #[of(Partition)]
     pub remove_partitions: Option<Vec<i64>>,
     /// The IDs of the partitions to add as spares.
     #[of(Partition)]
     pub add_spare_partitions: Option<Vec<i64>>,
-    /// The IDs of the spare partitions to remove.
+    /// The IDs of the spare partitions to remove from the RAID.
     #[of(Partition)]
     pub remove_spare_partitions: Option<Vec<i64>>,
 }

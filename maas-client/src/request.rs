@@ -70,7 +70,7 @@ pub enum Body {
     },
 }
 
-/// Omits the content, which may contain secrets.
+/// Formats the request body without its content, which may contain secrets.
 impl fmt::Debug for Body {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -21,7 +21,7 @@ pub enum ScriptType {
     Testing = (2, "testing", "Testing script"),
     /// Runs before a machine is released (MAAS 3.5 or newer).
     Release = (3, "release", "Release script"),
-    /// Runs during deployment (MAAS 3.8 or newer).
+    /// The script runs during deployment (MAAS 3.8 or newer).
     Deployment = (4, "deployment", "Deployment script"),
 }
 
@@ -64,7 +64,7 @@ pub struct ScriptRevision {
     pub comment: Option<String>,
     /// When this revision of the script was created.
     pub created: Option<Timestamp>,
-    /// The base64-encoded script content, if requested.
+    /// The script content of this revision, base64-encoded. MAAS returns the content only if you set `include_script`.
     pub data: Option<String>,
 }
 

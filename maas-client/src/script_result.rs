@@ -52,7 +52,7 @@ pub struct ScriptResult {
     pub ended: Option<Timestamp>,
     /// How long the script ran, as `H:MM:SS`.
     pub runtime: String,
-    /// The estimated run time, as `H:MM:SS`.
+    /// The script's estimated run time, as `H:MM:SS`.
     pub estimated_runtime: String,
     /// When the script started, as a Unix timestamp in seconds.
     pub starttime: Option<f64>,

@@ -40,15 +40,15 @@ pub struct Subnet {
     pub space: Option<String>,
     /// The IP address of the gateway. Empty if the gateway was cleared.
     pub gateway_ip: Option<String>,
-    /// The addresses of the DNS servers.
+    /// The IP addresses of the subnet's DNS servers.
     pub dns_servers: Vec<String>,
     /// The reverse DNS mode of the subnet.
     pub rdns_mode: RdnsMode,
     /// Whether MAAS actively scans the subnet for hosts.
     pub active_discovery: bool,
-    /// Whether machines may use MAAS for DNS.
+    /// Whether machines on the subnet may use MAAS as their DNS server.
     pub allow_dns: bool,
-    /// Whether machines may use MAAS's proxy.
+    /// Whether machines on the subnet may use the MAAS HTTP proxy.
     pub allow_proxy: bool,
     /// Whether MAAS manages IP allocation. If true, MAAS assigns any address outside reserved ranges. If false, it
     /// assigns only addresses inside them.

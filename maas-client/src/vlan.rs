@@ -49,7 +49,7 @@ pub struct CreateVlan {
     pub description: Option<String>,
     /// The MTU, in bytes, from 552 to 65535. Default: 1500.
     pub mtu: Option<u32>,
-    /// The name or ID of the space.
+    /// The name or ID of the network space to put the VLAN in.
     #[of(Space)]
     pub space: Option<String>,
 }

@@ -14,7 +14,7 @@ pub struct VmClusterResources {
     pub cores: u64,
     /// The amount of memory, in MiB.
     pub memory: u64,
-    /// The amount of storage, in bytes.
+    /// The amount of storage across the VM cluster's hosts, in bytes.
     pub storage: u64,
 }
 
@@ -35,9 +35,9 @@ pub struct VmCluster {
     pub vm_count: u64,
     /// The total resources of the VM cluster.
     pub total: VmClusterResources,
-    /// The resources that virtual machines are using.
+    /// The VM cluster's resources that virtual machines are using.
     pub used: VmClusterResources,
-    /// The resources that are still available.
+    /// The VM cluster's resources that are still available.
     pub available: VmClusterResources,
     /// The VM hosts in the cluster.
     pub hosts: Vec<Reference>,

@@ -146,7 +146,7 @@ pub struct ComposeOptions {
     /// Minimum CPU speed of the new VM, in MHz.
     #[wire("cpu_speed")]
     pub min_cpu_speed_mhz: Option<u32>,
-    /// The amount of memory, in MiB. Default: 1024.
+    /// The memory of the new VM, in MiB. Default: 1024.
     #[wire("memory")]
     pub memory_mib: Option<u64>,
     /// Whether to back the VM's memory with huge pages.

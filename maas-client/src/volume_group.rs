@@ -26,11 +26,11 @@ pub struct VolumeGroup {
     pub human_size: String,
     /// The unused space in the volume group, in bytes.
     pub available_size: u64,
-    /// The unused space, as human-readable text.
+    /// The unused space in the volume group, as human-readable text.
     pub human_available_size: String,
     /// The used space in the volume group, in bytes.
     pub used_size: u64,
-    /// The used space, as human-readable text.
+    /// The used space in the volume group, as human-readable text.
     pub human_used_size: String,
     /// The logical volumes in the volume group.
     pub logical_volumes: Vec<BlockDevice>,

@@ -61,7 +61,7 @@ pub struct BackupConfig {
     pub location_kind: String,
     /// The namespaces to back up. Empty means all namespaces.
     pub namespaces: Vec<String>,
-    /// The schedule, as a cron expression.
+    /// The backup schedule, as a cron expression.
     pub schedule: Option<Schedule>,
 }
 

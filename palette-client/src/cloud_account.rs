@@ -201,7 +201,7 @@ pub struct CloudAccountSummary {
     /// The account's metadata, including its name and UID. The `scope` annotation says whether a project or the tenant
     /// owns it.
     pub metadata: Metadata,
-    /// Identifies the account at the cloud provider.
+    /// The identity of the cloud account at its cloud provider.
     #[wire("specSummary")]
     pub spec: CloudAccountSummarySpec,
     /// The current status of the cloud account.

@@ -20,7 +20,7 @@ pub struct CloudConfig {
     pub metadata: Metadata,
     /// The cloud account, cluster-wide MAAS settings and node pools.
     pub spec: CloudConfigSpec,
-    /// The provisioning status and node image.
+    /// The cluster's provisioning status and node image.
     pub status: CloudConfigStatus,
 }
 

@@ -62,7 +62,7 @@ pub enum ClusterType {
 pub enum ApplyAction {
     /// Download and install the cluster profile change immediately.
     Now = "DownloadAndInstall",
-    /// Defer the change until you explicitly apply it.
+    /// Defer the cluster profile change until you explicitly apply it.
     Later = "DownloadAndInstallLater",
 }
 
@@ -221,9 +221,9 @@ pub struct RepaveSummary {
 /// The status of a pending profile change on a cluster. Mirrors `v1SpcApply`.
 #[model]
 pub struct ApplyStatus {
-    /// Whether the change is applied immediately or deferred.
+    /// Whether the cluster profile change is applied immediately or deferred.
     pub action_type: Option<ApplyAction>,
-    /// Whether the change is ready to be applied.
+    /// Whether the cluster profile change is ready to be applied.
     pub can_be_applied: bool,
     /// When a profile change was last applied.
     pub patch_applied_time: Option<Timestamp>,

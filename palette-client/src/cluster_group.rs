@@ -41,7 +41,7 @@ pub struct ClusterGroupSummary {
     pub spec: ClusterGroupSummarySpec,
 }
 
-/// The specification in a cluster group summary. Mirrors `v1ClusterGroupSummarySpec`.
+/// The settings of a cluster group, as shown in a summary of the group. Mirrors `v1ClusterGroupSummarySpec`.
 #[model]
 pub struct ClusterGroupSummarySpec {
     /// The profiles that are applied to virtual clusters in the group.

@@ -89,7 +89,7 @@ pub struct ClusterOptions {
     /// Whether to update worker pools in parallel. Default: one pool at a time.
     #[wire("spec/clusterConfig/updateWorkerPoolsInParallel")]
     pub update_worker_pools_in_parallel: Option<bool>,
-    /// The time zone, such as `Europe/Berlin`.
+    /// The cluster's time zone, such as `Europe/Berlin`.
     #[wire("spec/clusterConfig/timezone")]
     pub timezone: Option<String>,
     /// Whether Palette's management of the cluster is paused.
@@ -221,7 +221,7 @@ pub struct NamespaceOptions {
     /// The namespace name, or a regular expression if `is_regex` is set.
     #[wire("metadata/name")]
     pub name: String,
-    /// Whether the name is a regular expression.
+    /// Whether the namespace's name is a regular expression.
     #[wire("spec/isRegex")]
     pub is_regex: bool,
     /// Maximum number of CPU cores that the namespace can use.
@@ -230,7 +230,7 @@ pub struct NamespaceOptions {
     /// Maximum memory that the namespace can use, in MiB.
     #[wire("spec/resourceAllocation/memoryMiB")]
     pub memory_mib: Option<f64>,
-    /// Maximum number of GPUs. -1 means no limit.
+    /// Maximum number of GPUs that the namespace can use. -1 means no limit.
     #[wire("spec/resourceAllocation/gpuConfig/limit")]
     pub gpu_limit: Option<i32>,
 }

@@ -70,7 +70,7 @@ pub struct CloudConfigSummary {
 /// A summary of a node pool. Mirrors `v1MachinePoolMeta`.
 #[model]
 pub struct NodePoolSummary {
-    /// Whether this is the control plane pool.
+    /// Whether the node pool is the cluster's control plane.
     pub is_control_plane: bool,
     /// The desired number of nodes in the pool.
     pub size: u32,
@@ -313,9 +313,9 @@ pub struct ClusterMetrics {
 pub struct ResourceMetrics {
     /// When the metrics were last updated.
     pub last_updated_time: Option<Timestamp>,
-    /// The total of the resource limits.
+    /// The sum of the Kubernetes CPU or memory limits in the cluster.
     pub limit: f64,
-    /// The total of the resource requests.
+    /// The sum of the Kubernetes CPU or memory requests in the cluster.
     pub request: f64,
     /// The cluster's total CPU or memory capacity, in `unit`.
     pub total: f64,

@@ -350,7 +350,7 @@ pub struct CopyProfileOptions {
 pub enum Scope {
     /// The scope that covers the whole Palette installation.
     System = "system",
-    /// The tenant, across all of its projects.
+    /// The scope that covers the tenant and all of its projects.
     Tenant = "tenant",
     /// The scope that covers a single project.
     #[default]

@@ -102,7 +102,7 @@ pub struct TemplateProfile {
 pub enum AssignStrategy {
     /// All of the template's clusters use the same value for the variable.
     All = "all",
-    /// Each cluster has its own value.
+    /// Each of the template's clusters has its own value for the variable.
     Cluster = "cluster",
 }
 

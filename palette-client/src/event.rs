@@ -28,7 +28,7 @@ const SEEN: usize = 500;
 pub struct Event {
     /// The event's metadata, including its name, UID and timestamp.
     pub metadata: Metadata,
-    /// The severity, as a free-form string.
+    /// The event's severity, as a free-form string.
     pub severity: String,
     /// A short machine-readable reason for the event.
     pub reason: String,

@@ -5,7 +5,7 @@ use sdk_transport::{Error, ErrorKind, Observation, definition::model};
 /// The user or system component that requested an operation. Mirrors `v1ClusterFeatureActor`.
 #[model]
 pub struct Actor {
-    /// The type of actor: `user` or `system`.
+    /// The type of actor that started the operation: `user` or `system`.
     pub actor_type: String,
     /// The UID of the user or service that started the operation.
     pub uid: String,

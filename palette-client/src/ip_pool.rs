@@ -61,11 +61,11 @@ pub struct NameServers {
 /// The allocated and available addresses of an IP pool. Mirrors `v1IpPoolStatus`.
 #[model]
 pub struct IpPoolStatus {
-    /// The IP addresses that are allocated.
+    /// The IP addresses that are allocated from the IP pool.
     pub allotted_ips: Vec<String>,
     /// The UIDs of the clusters that use the pool.
     pub associated_clusters: Vec<String>,
-    /// The IP addresses that are available.
+    /// The IP addresses that are still available in the IP pool.
     pub available_ips: Vec<String>,
     /// Whether the pool is in use.
     pub in_use: bool,

@@ -28,7 +28,7 @@ pub struct NamespaceSpec {
     pub is_regex: bool,
     /// The resource that the namespace belongs to.
     pub related_object: Option<Reference>,
-    /// The CPU, memory and GPU limits.
+    /// The namespace's CPU, memory and GPU limits.
     #[wire("resourceAllocation")]
     pub resources: Option<NamespaceResources>,
 }

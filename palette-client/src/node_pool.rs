@@ -127,7 +127,7 @@ pub struct InstanceType {
 /// The rolling update strategy of a node pool, with its limits. Mirrors `v1UpdateStrategy`.
 #[model]
 pub struct UpdateStrategy {
-    /// The strategy: Expand First, Contract First or custom.
+    /// The rolling update strategy: Expand First, Contract First or custom.
     #[wire("type")]
     pub kind: Option<UpdateStrategyType>,
     /// Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
@@ -165,7 +165,7 @@ pub struct NodePoolNetwork {
     pub parent_pool_ref: Option<Reference>,
     /// Whether nodes get static IP addresses.
     pub static_ip: bool,
-    /// The address ranges and network settings.
+    /// The IP address ranges and network settings for the pool's nodes.
     pub ip_pool: Option<NetworkAddresses>,
 }
 

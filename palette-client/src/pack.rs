@@ -151,7 +151,7 @@ pub struct PackPreset {
 /// The schema of one field in a pack's values. Mirrors `v1PackSchema`.
 #[model(key = "name")]
 pub struct PackField {
-    /// The expected format of the value.
+    /// The expected format of the pack field's value.
     pub format: String,
     /// Hints that help users fill in the field.
     pub hints: Vec<String>,
@@ -161,11 +161,11 @@ pub struct PackField {
     pub name: String,
     /// Whether the field is read-only.
     pub readonly: bool,
-    /// A regular expression that the value must match.
+    /// A regular expression that the pack field's value must match.
     pub regex: String,
     /// Whether the pack field requires a value.
     pub required: bool,
-    /// The data type of the value.
+    /// The data type of the pack field's value.
     #[wire("type")]
     pub kind: String,
 }

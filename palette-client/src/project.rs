@@ -80,7 +80,7 @@ pub struct AlertChannel {
     pub created_by: String,
     /// The webhook request that delivers the alert.
     pub http: Option<AlertRequest>,
-    /// The recipients, such as email addresses.
+    /// The recipients of the alert, such as email addresses.
     pub identifiers: Vec<String>,
     /// Whether the alert channel is active.
     pub is_active: bool,
@@ -129,7 +129,7 @@ pub struct ProjectStatus {
 /// The progress of the cleanup when a project is being deleted. Mirrors `v1ProjectCleanUpStatus`.
 #[model]
 pub struct ProjectCleanUp {
-    /// The resources that have been deleted so far.
+    /// The resources that the project's cleanup has deleted so far.
     pub cleaned_resources: Vec<String>,
     /// A human-readable message about the project's cleanup.
     #[wire("msg")]

@@ -155,11 +155,11 @@ pub struct InstanceCost {
 /// The price of a machine type with one operating system. Mirrors `v1InstancePrice`.
 #[model]
 pub struct InstancePrice {
-    /// The price on demand, per hour.
+    /// The machine type's on-demand price per hour.
     pub on_demand: f64,
     /// The operating system that the price applies to.
     pub os: String,
-    /// The price on the spot market, per hour.
+    /// The machine type's spot price per hour.
     pub spot: f64,
 }
 

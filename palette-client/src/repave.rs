@@ -71,7 +71,7 @@ pub struct PackDifference {
     pub current: Option<Pack>,
     /// The pack after the change that causes the repave.
     pub target: Option<Pack>,
-    /// The configuration keys whose values differ.
+    /// The keys of the pack values that the change modifies.
     pub diff_config_keys: Vec<String>,
 }
 

@@ -281,7 +281,7 @@ pub struct SonobuoyPlugin {
     pub passed: u32,
     /// The name of the Sonobuoy plugin.
     pub plugin: String,
-    /// The result, as a free-form string.
+    /// The result of the Sonobuoy plugin, as a free-form string.
     #[wire("status")]
     pub state: String,
     /// The total number of tests in the Sonobuoy plugin.

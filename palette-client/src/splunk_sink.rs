@@ -63,7 +63,7 @@ pub struct SinkDelivery {
     pub last_run_time: Option<Timestamp>,
     /// When Palette last sent audit logs to Splunk successfully.
     pub last_success_time: Option<Timestamp>,
-    /// The reason why delivery is failing.
+    /// The reason why audit logs are failing to reach Splunk.
     pub message: String,
     /// The result of the most recent delivery.
     pub status: Option<DeliveryStatus>,

@@ -88,7 +88,7 @@ pub struct WorkspaceUsage {
 pub struct AllocatedResource {
     /// The amount of CPU or memory that is allocated.
     pub allocated: f64,
-    /// The amount that is in use.
+    /// The amount of CPU or memory that is in use.
     #[wire("usage")]
     pub used: f64,
 }
@@ -152,7 +152,7 @@ pub struct WorkspaceNamespace {
 /// The container images that are not allowed in a namespace. Mirrors `v1WorkspaceNamespaceImage`.
 #[model]
 pub struct WorkspaceImages {
-    /// The denied images, such as `nginx:latest`.
+    /// The container images that are not allowed to run, such as `nginx:latest`.
     #[wire("blackListedImages")]
     pub denied: Vec<String>,
 }

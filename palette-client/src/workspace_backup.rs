@@ -81,7 +81,7 @@ pub struct WorkspaceBackupResult {
     /// The backup of each cluster in the workspace.
     #[wire("clusterBackupRefs")]
     pub clusters: Vec<WorkspaceClusterBackup>,
-    /// The Kubernetes resources that the workspace backup includes.
+    /// The content and retention settings of the workspace backup.
     #[wire("config")]
     pub content: Option<WorkspaceBackupContent>,
     /// When the backup was requested.

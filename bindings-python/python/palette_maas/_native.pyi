@@ -462,7 +462,7 @@ def validate(desired: object) -> Any:
     """Validates a desired state on its own, without the observed state, and returns any errors and warnings."""
 
 def validate_json(desired: str) -> str:
-    """Like `validate`, but takes JSON text and returns canonical JSON text."""
+    """Validates a desired state as `validate` does, but takes JSON text and returns canonical JSON."""
 
 def admit(request: object, world: object) -> Any:
     """Checks whether a request is allowed in the cluster's current state (`world`).
@@ -472,13 +472,13 @@ def admit(request: object, world: object) -> Any:
     """
 
 def admit_json(request: str, world: str) -> str:
-    """Like `admit`, but takes JSON text and returns canonical JSON text."""
+    """Checks whether a request is allowed as `admit` does, but takes JSON text and returns canonical JSON."""
 
 def decide(world: object) -> Any:
     """Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again."""
 
 def decide_json(world: str) -> str:
-    """Like `decide`, but takes JSON text and returns canonical JSON text."""
+    """Returns a cluster's next actions as `decide` does, but takes JSON text and returns canonical JSON."""
 
 def preview(world: object, request: object = ..., options: object = ...) -> Any:
     """Returns the step-by-step plan for a request, without running it.
@@ -487,16 +487,16 @@ def preview(world: object, request: object = ..., options: object = ...) -> Any:
     """
 
 def preview_json(world: str, request: str | None = ..., options: str | None = ...) -> str:
-    """Like `preview`, but takes JSON text and returns canonical JSON text."""
+    """Returns the plan for a request as `preview` does, but takes JSON text and returns canonical JSON."""
 
 def plan_network(input: object) -> Any:
     """Calculates how many IP addresses are needed, and finds overlapping address ranges."""
 
 def plan_network_json(input: str) -> str:
-    """Like `plan_network`, but takes JSON text and returns canonical JSON text."""
+    """Calculates the IP addresses needed as `plan_network` does, but takes JSON text and returns canonical JSON."""
 
 def rebuilds(before: object, after: object) -> Any:
     """Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool."""
 
 def rebuilds_json(before: str, after: str) -> str:
-    """Like `rebuilds`, but takes JSON text and returns canonical JSON text."""
+    """Reports whether a change replaces nodes as `rebuilds` does, but takes JSON text and returns canonical JSON."""

@@ -40,9 +40,8 @@ def start(
         paused: Start with the simulated clock paused.
         port: The port to listen on. Default: any free port.
         tls: Serve HTTPS, with a certificate signed by the testbed's own CA.
-        healthy: Make every machine work. By default, the machines that failed in the recorded MAAS region also fail in
-            the simulator.
-        machines: Total number of machines. The simulator adds copies of the free recorded machines to reach it.
+        healthy: Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty.
+        machines: Total number of machines. To reach this number, the simulator copies its built-in free machines.
     """
     return _native.start(
         speed=speed, seed=seed, start_time=start_time, paused=paused, port=port, tls=tls, healthy=healthy, machines=machines

@@ -16,7 +16,7 @@ use crate::Error;
 pub struct Call<T>(Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>);
 
 impl<T> Call<T> {
-    /// Wraps a future as a call.
+    /// Wraps a future as an API call.
     #[inline]
     pub fn new(call: impl Future<Output = Result<T, Error>> + Send + 'static) -> Self {
         Self(Box::pin(call))

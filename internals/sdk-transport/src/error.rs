@@ -210,7 +210,7 @@ impl Error {
         self
     }
 
-    /// Sets the number of attempts made.
+    /// Sets how many times the request was attempted.
     #[must_use]
     pub fn with_attempts(mut self, attempts: u32) -> Self {
         self.0.attempts = attempts;

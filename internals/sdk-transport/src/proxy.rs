@@ -19,7 +19,7 @@ pub enum Proxy {
     Always(String),
 }
 
-/// Without the URL, which may hold a password.
+/// Formats the proxy setting without its URL, which may contain a password.
 impl fmt::Debug for Proxy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {

@@ -34,7 +34,7 @@ const FAILED: &str = "call failed";
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Record {
-    /// `error`, `warn`, `info`, `debug` or `trace`.
+    /// The severity of the log record: `error`, `warn`, `info`, `debug` or `trace`.
     pub level: &'static str,
     /// The log message, such as `call ended`, `call failed` or `trying again`.
     pub message: String,

@@ -31,7 +31,7 @@ impl Secret {
     }
 }
 
-/// The empty secret, which stands for none.
+/// Returns an empty secret, which means that no secret is set.
 impl Default for Secret {
     fn default() -> Self {
         Self::new("")

@@ -50,7 +50,7 @@ pub enum Outcome {
     },
 }
 
-/// The retry decision after an attempt.
+/// Whether to retry a request after a failed attempt, and after what delay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision {
     /// Retry after a delay chosen uniformly at random from this range.

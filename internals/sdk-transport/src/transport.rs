@@ -29,7 +29,7 @@ pub trait Transport: Send + Sync + 'static {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TransportErrorKind {
-    /// No connection was made: nothing was sent.
+    /// The connection could not be opened, so the request was not sent.
     Connect,
     /// The TLS handshake failed: nothing was sent, and trying again will not help.
     Tls,

@@ -36,7 +36,7 @@ pub struct WaitProgress {
     pub state: String,
     /// Whether the state has changed since the previous poll.
     pub changed: bool,
-    /// Number of polls so far, including this poll.
+    /// Number of polls so far, including the current poll.
     pub looks: u32,
     /// Time since the wait started, measured on the waiter's clock.
     #[serde(rename = "elapsed_ms", serialize_with = "as_millis")]

@@ -19,7 +19,7 @@ pub struct PoolCapacity {
     pub need: u32,
     /// Number of free machines that meet the pool's constraints, including machines that other pools need.
     pub fitting: u32,
-    /// The `fitting` count for each availability zone.
+    /// Number of free machines that meet the pool's constraints, keyed by availability zone.
     pub zones: BTreeMap<String, u32>,
     /// Number of machines that the pool gets after higher-priority pools are served. At most `need`.
     pub available: u32,

@@ -16,7 +16,7 @@ pub struct Action {
     /// Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
     /// without a node, the node part is the MAAS system ID.
     pub id: String,
-    /// Attempt number, starting at 1. For display only.
+    /// Number of this attempt at the action, starting at 1. The number is used only for display.
     #[serde(default = "num::<1>")]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub attempt: u32,
@@ -137,7 +137,7 @@ pub enum Verb {
         /// MAAS availability zone of the machine.
         zone: String,
     },
-    /// Deploy an allocated machine as a node. Irreversible.
+    /// Deploy an allocated machine as a node. This action cannot be undone.
     Deploy {
         /// Name of the node to deploy.
         node: Id,
@@ -161,12 +161,12 @@ pub enum Verb {
     },
     /// Add a node to the control-plane endpoint, so that it receives API traffic.
     AttachEndpoint {
-        /// Name of the node to add.
+        /// Name of the node to add to the control-plane endpoint.
         node: Id,
     },
     /// Remove a node from the control-plane endpoint.
     DetachEndpoint {
-        /// Name of the node to remove.
+        /// Name of the node to remove from the control-plane endpoint.
         node: Id,
     },
     /// Cordon a node and evict its pods.
@@ -188,7 +188,7 @@ pub enum Verb {
         /// Name of the node that becomes the etcd leader.
         to: Id,
     },
-    /// Remove a member from etcd. Irreversible.
+    /// Remove a member from etcd. This action cannot be undone.
     RemoveEtcdMember {
         /// ID of the etcd member to remove.
         member_id: String,
@@ -204,7 +204,7 @@ pub enum Verb {
         #[cfg_attr(feature = "schema", schemars(!default))]
         erase: Erase,
     },
-    /// Delete a Kubernetes Node object. Irreversible.
+    /// Delete a Kubernetes Node object. This action cannot be undone.
     DeleteNodeObject {
         /// Name of the node to delete.
         node: Id,
@@ -221,12 +221,12 @@ pub enum Verb {
     },
     /// Update the labels and taints of a running node without replacing it.
     ApplyInPlace {
-        /// Name of the node to update.
+        /// Name of the node whose labels and taints to update.
         node: Id,
         /// Hash of the new labels and taints.
         inplace_revision: Rev,
     },
-    /// Mark a cluster or gateway as deleted. Irreversible.
+    /// Mark a cluster or gateway as deleted. This action cannot be undone.
     FinishDeleted {
         /// Name of the deleted cluster or gateway.
         cluster: Id,
@@ -315,7 +315,7 @@ pub enum DeployMode {
     JoinWorker,
 }
 
-/// The timestamp that a `Record` action stores.
+/// Identifies which timestamp a `Record` action stores.
 #[plain(Copy, Eq, PartialOrd, Ord)]
 pub enum RecordField {
     /// Time at which a new node had joined and stayed Ready for the policy's `settle_s`.
@@ -357,13 +357,13 @@ pub enum MemberKind {
 /// Every field that is set must hold. Otherwise, the caller skips the action and reports `GuardFailed`.
 #[plain(Default, Eq)]
 pub struct Guard {
-    /// The machine must have this MAAS status.
+    /// The MAAS status that the machine must have for the action to run.
     pub status: Option<MachineStatus>,
     /// The machine must have this owner, or no owner.
     pub owner: Option<OwnerRule>,
     /// The machine must be locked (`true`) or unlocked (`false`) in MAAS.
     pub locked: Option<bool>,
-    /// The machine must be in this power state.
+    /// The power state that the machine must be in for the action to run.
     pub power: Option<Power>,
     /// The control plane must not be initialized, and none of its nodes may have joined.
     #[or_default]
@@ -371,15 +371,15 @@ pub struct Guard {
     /// The timestamp to record must not be stored yet. For `update_started_ms`, an older stored value is also allowed.
     #[or_default]
     pub field_absent: bool,
-    /// Maximum age of the etcd observation, in seconds.
+    /// Maximum age, in seconds, that the observed etcd state may have for the action to run.
     pub view_max_age_s: Option<u32>,
     /// The node with this name must be the etcd leader.
     pub leads: Option<Id>,
     /// The node with this name must be a healthy etcd voter.
     pub healthy_voter: Option<Id>,
-    /// etcd must have exactly these member IDs.
+    /// The exact IDs of the members that etcd must have for the action to run.
     pub members: Option<Vec<String>>,
-    /// Minimum number of healthy etcd voters.
+    /// Minimum number of healthy etcd voters for the action to run.
     pub healthy_now: Option<u32>,
     /// Minimum number of healthy etcd voters, excluding the member to remove.
     pub healthy_without: Option<u32>,
@@ -396,13 +396,13 @@ pub struct Guard {
     /// user, or confirmed off by an operator.
     #[or_default]
     pub machine_left: bool,
-    /// The node must not be Ready.
+    /// Whether the action requires that the node is not Ready.
     #[or_default]
     pub node_not_ready: bool,
     /// The node's etcd member must be known to be unhealthy.
     #[or_default]
     pub member_unhealthy: bool,
-    /// The cluster must have no machines left.
+    /// Whether the action requires that the cluster has no machines left.
     #[or_default]
     pub no_machine_left: bool,
 }

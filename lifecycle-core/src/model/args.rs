@@ -77,12 +77,12 @@ impl Args {
         self.0.len()
     }
 
-    /// Iterates over the entries, sorted by name.
+    /// Iterates over the named arguments, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &Value)> {
         self.0.iter().map(|(name, value)| (&**name, value))
     }
 
-    /// Iterates over the names in sorted order.
+    /// Iterates over the argument names in sorted order.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
         self.0.iter().map(|(name, _)| &**name)
     }

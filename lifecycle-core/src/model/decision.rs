@@ -138,7 +138,7 @@ impl fmt::Display for FleetStatus {
 /// Status of one cluster or gateway.
 #[plain(Default, Eq)]
 pub struct Status {
-    /// Lifecycle state, such as `running` or `updating`.
+    /// Lifecycle state of the cluster or gateway, such as `running` or `updating`.
     pub state: State,
     /// Position in the queue of clusters that are waiting to be provisioned, starting at 1.
     pub queue_position: Option<u32>,
@@ -146,7 +146,7 @@ pub struct Status {
     pub last_progress_ms: Option<Millis>,
     /// Progress toward the desired state, summed over all pools.
     pub progress: Progress,
-    /// Active conditions, such as `Degraded` or `CapacityShort`.
+    /// Active status conditions of the cluster or gateway, such as `Degraded` or `CapacityShort`.
     pub conditions: Vec<Condition>,
     /// Status of each pool, keyed by name.
     pub pools: BTreeMap<Id, PoolStatus>,
@@ -269,7 +269,7 @@ pub enum ConditionCode {
     CannotRemediate,
     /// The cluster's spec is invalid.
     InvalidSpec,
-    /// Palette reports an error. Argument: `message`.
+    /// Palette reports an error. The condition's `message` argument holds the error text.
     PaletteError,
     /// A zone has fewer nodes than an even spread requires. Arguments: `zone`, `ideal`, `have`.
     ZoneSkewTolerated,

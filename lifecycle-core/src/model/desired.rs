@@ -11,7 +11,7 @@ use crate::{Id, Machine, Millis, NetSpec, Pct, Rev, Version};
 #[plain(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Desired {
-    /// Version of this format. Must be 1.
+    /// Version of the desired state's format, which must be 1.
     #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub schema_version: u32,

@@ -13,7 +13,7 @@ pub struct Machine {
     /// Hostname of the machine in MAAS.
     #[or_default]
     pub hostname: String,
-    /// MAAS status, such as `ready` or `deployed`.
+    /// The machine's MAAS status, such as `ready` or `deployed`.
     pub status: MachineStatus,
     /// Time at which the machine entered this status, in milliseconds since the Unix epoch. MAAS does not report it, so
     /// it is only set if the caller tracks it.
@@ -141,7 +141,7 @@ pub enum Constraint {
     Quarantine,
     /// The caller has temporarily excluded the machine.
     Excluded,
-    /// The machine's `reservation` differs from the pool's.
+    /// The machine's `reservation` differs from the `reservation` that the pool requires.
     Reservation,
     /// The machine is in a different MAAS resource pool.
     ResourcePool,
@@ -153,7 +153,7 @@ pub enum Constraint {
     Memory,
     /// The machine's boot disk is too small.
     Disk,
-    /// The machine has a different CPU architecture.
+    /// The machine's CPU architecture differs from the one that the pool requires.
     Arch,
     /// The machine lacks a required tag.
     Tags,
@@ -309,10 +309,10 @@ impl PoolSpec {
 /// The cluster, pool and node that a machine is allocated to.
 #[plain(Eq, PartialOrd, Ord)]
 pub struct Owner {
-    /// Name of the cluster or gateway.
+    /// Name of the cluster or gateway that uses the machine.
     pub cluster: Id,
-    /// Name of the pool, if known.
+    /// Name of the pool that uses the machine, if known.
     pub pool: Option<Id>,
-    /// Name of the node, if known.
+    /// Name of the node that runs on the machine, if known.
     pub node: Option<Id>,
 }

@@ -8,7 +8,7 @@ use crate::{Id, Millis, Rev};
 /// Copy it from each decision into the next `World`. Losing it is safe, but can delay a force delete or a quarantine.
 #[plain(Eq)]
 pub struct Memory {
-    /// Version of this format. Always 1.
+    /// Version of the format in which the engine stores its memory. The version is always 1.
     #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
     pub v: u32,
     /// Highest `now_ms` seen so far, which is used to detect clock jumps.
@@ -16,10 +16,10 @@ pub struct Memory {
     /// State of each cluster and gateway, keyed by name.
     #[or_default]
     pub clusters: BTreeMap<Id, ClusterMemory>,
-    /// State of each pool, keyed by `cluster/pool`.
+    /// State that the engine remembers about each pool, keyed by `cluster/pool`.
     #[or_default]
     pub pools: BTreeMap<String, PoolMemory>,
-    /// State of each node, keyed by `cluster/node`.
+    /// State that the engine remembers about each node, keyed by `cluster/node`.
     #[or_default]
     pub nodes: BTreeMap<String, NodeMemory>,
     /// State of each machine, keyed by MAAS system ID.
@@ -84,7 +84,7 @@ pub struct PoolMemory {
 /// State that the engine remembers about a pool's rolling update.
 #[plain(Default, Eq)]
 pub struct RolloutMemory {
-    /// Target revision of the rolling update.
+    /// Revision (configuration hash) that the rolling update deploys.
     pub revision: Rev,
     /// Time at which the rolling update began, in milliseconds since the Unix epoch.
     pub started_ms: Millis,

@@ -145,7 +145,7 @@ impl Node {
     }
 }
 
-/// An operator's override for a node.
+/// A maintenance state that an operator sets on a node, which limits what the engine does with the node.
 #[plain(Copy, Default, Eq, PartialOrd, Ord)]
 pub enum Maintenance {
     /// No operator has set a maintenance state for the node.
@@ -210,7 +210,7 @@ pub enum DrainState {
 pub struct EtcdView {
     /// Time at which etcd was queried, in milliseconds since the Unix epoch.
     pub as_of_ms: Millis,
-    /// Whether etcd responded to the query.
+    /// Whether etcd responded when its members were queried.
     #[or_default]
     pub reachable: bool,
     /// The members that etcd reported.
@@ -312,7 +312,7 @@ pub(crate) fn is_deleted(state: Option<&str>) -> bool {
 /// State of a Palette-managed gateway, as reported by Palette.
 #[plain(Default, Eq)]
 pub struct PcgObs {
-    /// State that Palette reports, such as `running`.
+    /// State that Palette reports for the gateway, such as `running`.
     pub state: Option<String>,
     /// Whether Palette reports the gateway as healthy.
     #[or_default]

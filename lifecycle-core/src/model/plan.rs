@@ -104,7 +104,7 @@ pub enum Change {
 pub struct Alternative {
     /// How this alternative differs from the requested plan.
     pub change: Change,
-    /// Whether this alternative reaches the desired state.
+    /// Whether the alternative plan reaches the desired state.
     pub feasible: bool,
     /// Estimated duration in seconds, if every step takes its median time.
     pub duration_p50_s: u32,

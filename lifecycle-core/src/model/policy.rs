@@ -29,7 +29,7 @@ pub struct Policy {
     /// Quarantine period after a machine's first failure, in seconds. It doubles with each further failure.
     /// Default: 1800.
     pub quarantine_base_s: u32,
-    /// Maximum quarantine period, in seconds. Default: 86400.
+    /// Maximum time for which the engine avoids allocating a machine that failed, in seconds. Default: 86400.
     pub quarantine_max_s: u32,
     /// Number of failures within 24 hours after which the engine suggests marking a machine as broken. Default: 3.
     pub suggest_broken_after: u32,
@@ -129,7 +129,7 @@ pub(crate) fn p50_s(steps: &[StepTime]) -> u32 {
 pub struct EraseRate {
     /// Median speed of erasing a disk, in MB/s.
     pub p50_mb_s: u32,
-    /// Throughput that 90% of erases reach, in MB/s.
+    /// Speed that 90% of disk erasures reach or exceed, in MB/s.
     pub p90_mb_s: u32,
     /// Minimum deadline for an erase, in seconds. The deadline is the larger of this value and the 90th-percentile
     /// duration.

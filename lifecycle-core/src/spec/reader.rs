@@ -17,7 +17,7 @@ use crate::{Code, Finding};
 pub struct Located<T> {
     /// Line and column in the source text. `None` if the document was not parsed from text.
     pub position: Option<Position>,
-    /// The value that refers to this position.
+    /// The value, usually a finding, that refers to `position` in the document.
     pub item: T,
 }
 

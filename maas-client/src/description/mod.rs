@@ -58,7 +58,7 @@ pub struct DiskDescription {
     /// The stable disk identity that `describe` writes. Ignored on a machine that has none of the disks identified this
     /// way.
     pub identity: Option<String>,
-    /// Matches a disk of this model.
+    /// Selects a disk of this model.
     pub model: Option<String>,
     /// Matches the disk with this serial number. Exactly one disk must have it.
     pub serial: Option<String>,
@@ -71,7 +71,7 @@ pub struct DiskDescription {
     pub max_size: Option<u64>,
     /// Tags that the disk must have, such as `ssd`. All must match.
     pub tags: Vec<String>,
-    /// Whether this is the boot disk.
+    /// Whether the disk is the machine's boot disk.
     pub boot: bool,
     /// The disk's partitions, in order from the first. Additional existing partitions are kept. If they cannot be kept,
     /// the description is rejected.
@@ -137,10 +137,10 @@ pub struct BcacheDescription {
 pub struct LinkDescription {
     /// How the interface is assigned an IP address on the subnet.
     pub mode: LinkMode,
-    /// The ID, CIDR or name of the subnet.
+    /// The ID, CIDR or name of the subnet to link the interface to.
     #[of(Subnet)]
     pub subnet: Option<String>,
-    /// The IP address, for a static link.
+    /// The IP address to assign, if the link's mode is static.
     pub ip_address: Option<String>,
 }
 
@@ -152,7 +152,7 @@ pub struct LinkDescription {
 pub struct InterfaceDescription {
     /// The name that other entries in the description use to refer to this interface.
     pub name: String,
-    /// Matches the interface with this MAC address.
+    /// Selects the interface that has this MAC address.
     #[spelt(mac_address)]
     pub mac_address: Option<String>,
     /// Minimum link speed of the interface, in Mbit/s.
@@ -172,7 +172,7 @@ pub struct InterfaceDescription {
 pub struct BondDescription {
     /// The name of the bond, such as `bond0`.
     pub name: String,
-    /// The names of the member interfaces.
+    /// The names of the interfaces to bond.
     pub parents: Vec<String>,
     /// The Linux bonding mode of the bond.
     pub mode: Option<BondMode>,

@@ -33,7 +33,7 @@ pub struct DeployCheck {
     pub system_id: String,
     /// The hostname of the machine that was checked.
     pub hostname: String,
-    /// Whether the check found no fatal problem.
+    /// Whether the check found no problem that would prevent the machine's deployment.
     pub deployable: bool,
     /// All problems that were found, both fatal and non-fatal.
     pub problems: Vec<DeployProblem>,

@@ -71,7 +71,7 @@ impl Machines {
         Ok(self.each(system_ids, act).await)
     }
 
-    /// Runs hardware tests on several machines independently.
+    /// Runs hardware tests on several machines. A failure on one machine does not affect the others.
     ///
     /// # Errors
     /// None. Failures are reported in each machine's outcome.

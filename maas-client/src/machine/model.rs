@@ -21,7 +21,7 @@ use crate::{
 pub struct HugePages {
     /// The total memory in huge pages of this size, in bytes.
     pub total: u64,
-    /// The size of a page, in bytes.
+    /// The size of each huge page, in bytes.
     pub page_size: u64,
 }
 
@@ -147,9 +147,9 @@ pub struct Machine {
     pub hardware_uuid: Option<String>,
     /// Hardware details reported by the firmware, such as vendor, model and serial number.
     pub hardware_info: HardwareInfo,
-    /// The lifecycle status, such as Ready or Deployed.
+    /// The machine's lifecycle status, such as Ready or Deployed.
     pub status: NodeStatus,
-    /// The display name of the status.
+    /// The display name of the machine's status.
     pub status_name: String,
     /// The type of the machine's most recent event.
     pub status_action: Option<String>,
@@ -285,7 +285,7 @@ pub struct Machine {
     pub other_test_status_name: String,
     /// The devices that matched the allocation constraints. Set only in an allocation response.
     pub constraints_by_type: Option<ConstraintMatches>,
-    /// The node type. 0 is a machine.
+    /// The MAAS node type, which is 0 for a machine.
     pub node_type: i64,
     /// The display name of the node type (`node_type`).
     pub node_type_name: String,
@@ -330,7 +330,7 @@ impl PowerParameters {
         Self::default()
     }
 
-    /// Adds a parameter, such as `power_address`, `power_user`, `power_pass`.
+    /// Adds a power parameter, such as `power_address`, `power_user` or `power_pass`.
     #[must_use]
     pub fn with(mut self, name: impl Into<String>, value: impl Into<Value>) -> Self {
         self.0.insert(name.into(), value.into());

@@ -360,7 +360,7 @@ pub struct PowerOffOptions {
 pub struct MachineUpdate {
     /// The machine's new hostname, without the domain.
     pub hostname: Option<String>,
-    /// The name or ID of the DNS domain.
+    /// The name or ID of the machine's DNS domain.
     #[of(Domain)]
     pub domain: Option<String>,
     /// A description of the machine.
@@ -444,9 +444,9 @@ pub struct CommissionOptions {
     pub enable_ssh: Option<bool>,
     /// Whether commissioning skips BMC configuration.
     pub skip_bmc_config: Option<bool>,
-    /// Whether to keep the existing network configuration.
+    /// Whether commissioning keeps the existing network configuration.
     pub skip_networking: Option<bool>,
-    /// Whether to keep the existing storage configuration.
+    /// Whether commissioning keeps the existing storage configuration.
     pub skip_storage: Option<bool>,
     /// The names or tags of additional commissioning scripts to run.
     pub commissioning_scripts: Option<CommaList>,
@@ -526,9 +526,9 @@ pub struct StorageLayoutOptions {
 /// The configuration to copy from one machine to others.
 #[options]
 pub struct CloneOptions {
-    /// Whether to copy the network configuration.
+    /// Whether to copy the source machine's network configuration.
     pub interfaces: bool,
-    /// Whether to copy the storage configuration.
+    /// Whether to copy the source machine's storage configuration.
     pub storage: bool,
 }
 

@@ -139,7 +139,7 @@ pub enum ScriptStatus {
         "applying_netconf",
         "Applying custom network configuration",
     ),
-    /// The network configuration could not be applied.
+    /// The network configuration for the script could not be applied.
     FailedApplyingNetconf = (
         11,
         "failed_applying_netconf",

@@ -9,7 +9,7 @@ pub enum TestbedError {
         "the speed {0} is not a positive number: give simulated seconds per second, such as 1 or 500"
     )]
     InvalidSpeed(f64),
-    /// The port could not be bound.
+    /// The simulator could not listen on the requested port.
     #[error(
         "cannot listen on 127.0.0.1:{port}: {source}; choose another port, or 0 for any free one"
     )]
@@ -19,7 +19,7 @@ pub enum TestbedError {
         /// The operating system error that caused the failure.
         source: std::io::Error,
     },
-    /// The embedded inventory could not be read.
+    /// The simulator's built-in machine inventory could not be parsed.
     #[error("the embedded inventory cannot be read: {0}")]
     Inventory(#[from] serde_json::Error),
     /// The input is not a valid region snapshot.

@@ -20,7 +20,7 @@ use super::storage::{Backing, BlockDevice, Formatted};
 pub struct Disk {
     /// The device name, such as `sda`.
     pub name: String,
-    /// The serial number; empty if it has none.
+    /// The disk's serial number, or an empty string if the disk has none.
     pub serial: String,
     /// The disk size in bytes.
     pub size: u64,

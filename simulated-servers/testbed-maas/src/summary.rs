@@ -61,7 +61,7 @@ pub struct MachineSummary {
     pub mac_address: String,
     /// The operating system. Empty unless the machine is deployed or deploying.
     pub osystem: String,
-    /// The release of the operating system.
+    /// The release of the machine's operating system.
     pub distro_series: String,
     /// Whether the machine is locked.
     pub locked: bool,

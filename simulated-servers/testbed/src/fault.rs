@@ -17,7 +17,7 @@ pub enum FaultKind {
     ResetAfterHeaders,
     /// Delays the response.
     Delay {
-        /// The delay, in milliseconds of real time.
+        /// How long to delay the response, in milliseconds of real time.
         ms: u64,
     },
     /// Replaces the response with the given status and body.
@@ -171,7 +171,7 @@ impl Fault {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct OrderedFault {
-    /// The ID to pass to [`Faults::cancel`].
+    /// The ID of the injected fault, which you can pass to [`Faults::cancel`].
     pub id: u64,
     /// Number of times that the fault has triggered.
     pub happened: u32,

@@ -22,11 +22,11 @@ pub struct SeenRequest {
     pub sim_ms: i64,
     /// The HTTP method of the recorded request.
     pub method: String,
-    /// The path as sent, without the query.
+    /// The request's URL path as the client sent it, without the query string.
     pub path: String,
-    /// The query as sent, without the question mark.
+    /// The request's query string as the client sent it, without the question mark.
     pub query: String,
-    /// Names and values of the headers, without credentials.
+    /// The names and values of the request's headers, without credentials.
     pub headers: Vec<(String, String)>,
     /// The request body if it is text, truncated to 16 KiB.
     pub body: String,

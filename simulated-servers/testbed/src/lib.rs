@@ -181,7 +181,7 @@ impl TestbedBuilder {
 
     /// Starts from a region snapshot: complete MAAS list responses, keyed by API path.
     ///
-    /// `vlans/` holds the VLANs of all fabrics. Lists that you omit keep their recorded contents.
+    /// `vlans/` holds the VLANs of all fabrics. Lists that you omit keep their built-in contents.
     #[must_use]
     pub fn like(self, region: serde_json::Map<String, serde_json::Value>) -> Self {
         self.like_saved(region.into())

@@ -40,7 +40,7 @@ impl Answer {
         }
     }
 
-    /// Serializes a value as a result.
+    /// Serializes a value as the result of an API call.
     ///
     /// # Errors
     /// [`Internal`](ErrorKind::Internal) if the value cannot be serialized.

@@ -63,9 +63,9 @@ pub struct Definition {
 pub struct Limit {
     /// The name of the argument; `None` for the call itself.
     pub argument: Option<&'static str>,
-    /// The first server version that supports it.
+    /// The first server version that supports the API call.
     pub since: Option<&'static str>,
-    /// The last server version that supports it.
+    /// The last server version that supports the API call.
     pub until: Option<&'static str>,
 }
 
@@ -106,7 +106,7 @@ pub struct Operation {
     pub method: &'static str,
     /// The path relative to the API base URL, with argument names in braces. A `{+name}` argument can contain slashes.
     pub path: &'static str,
-    /// The value of the `op` query parameter.
+    /// The value of the `op` query parameter, which selects a MAAS operation.
     pub op: Option<&'static str>,
     /// Whether the request is safe to repeat.
     pub idempotent: bool,
@@ -153,7 +153,7 @@ pub enum Right {
     Anybody,
     /// Any authenticated user may make the call.
     User,
-    /// The object's owner or an administrator.
+    /// Only the object's owner or an administrator may make the call.
     Owner,
     /// Only administrators may make the call.
     Administrator,

@@ -38,7 +38,7 @@ pub enum Type {
     Secret,
     /// A map in which some values are secret. In a form, it is sent as JSON text.
     Secrets,
-    /// Text or bytes; sent in base64.
+    /// Text or binary data, which is sent as base64.
     Bytes,
     /// A list that is sent as one comma-separated string.
     CommaList,
@@ -122,7 +122,7 @@ pub type Written = fn(&Value) -> Result<String, String>;
 
 /// A field of a record, or an argument of a call.
 pub struct Field {
-    /// The field's name in all languages.
+    /// The field's name, which is the same in Rust, Python and Node.js.
     pub name: &'static str,
     /// The field's name or path in requests and responses.
     pub wire: &'static str,
@@ -163,7 +163,7 @@ impl Field {
 
 /// Metadata for a struct: a response model or the options of a call.
 pub struct Record {
-    /// The type's name in all languages.
+    /// The type's name, which is the same in Rust, Python and Node.js.
     pub name: &'static str,
     /// The Rust module that defines the type. The second path segment is the resource type.
     pub module: &'static str,

@@ -131,7 +131,7 @@ impl Give for Secret {
     }
 }
 
-/// Text, or `{"base64": "…"}` for what is none.
+/// Converts the bytes to a JSON string if they are text, or to `{"base64": "…"}` if they are binary.
 impl Give for bytes::Bytes {
     fn give(&self) -> Option<Value> {
         Some(match std::str::from_utf8(self) {

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 use super::{Choices, Record, Recorded};
 use crate::input;
 
-/// Response fields that this version does not recognize.
+/// The fields of a response that this version of the SDK does not recognize.
 pub type Extra = Map<String, Value>;
 
 /// A struct that an API response is decoded into.
@@ -39,7 +39,7 @@ impl<'t, S: SerializeMap> WriteFields<'t, S> {
         Self { to, failed: None }
     }
 
-    /// Writes one field, unless an earlier field failed.
+    /// Serializes one field of a model. Does nothing if serializing an earlier field failed.
     pub fn put<T: Serialize>(&mut self, name: &'static str, value: &T) {
         if self.failed.is_none() {
             self.failed = self.to.serialize_entry(name, value).err();
@@ -98,7 +98,7 @@ pub fn write_model<S: Serializer, T: Model>(model: &T, to: S) -> Result<S::Ok, S
     map.end()
 }
 
-/// The options struct of a call.
+/// A struct that holds the optional arguments of an API call.
 pub trait Options: Recorded + Default {
     /// Sets the named field from JSON. Returns false if there is no such field.
     ///

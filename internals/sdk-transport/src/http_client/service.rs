@@ -90,7 +90,7 @@ pub enum Retryability {
 pub struct Call {
     /// The operation's name in errors and traces, e.g. `machine.deploy`.
     pub operation: Cow<'static, str>,
-    /// The path with placeholders, for traces.
+    /// The request path with placeholders instead of IDs, for use in traces.
     pub template: Cow<'static, str>,
     /// The request, with an absolute URI.
     pub request: Request<Bytes>,

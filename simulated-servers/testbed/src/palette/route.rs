@@ -726,7 +726,7 @@ pub(crate) fn serve(state: &mut State, region: &Region, call: &Call) -> Answer {
 pub struct PublishedOperation {
     /// The HTTP method, such as `GET` or `POST`.
     pub method: &'static str,
-    /// The path with its parameters in braces.
+    /// The operation's URL path, with its parameter names in braces.
     pub path: String,
     /// Whether the testbed simulates the operation. If not, a request fails with an error that names the operation.
     pub is_simulated: bool,

@@ -27,7 +27,7 @@ pub struct Rules {
     pub renames_clusters: bool,
     /// Return a cloud account's API key in plain text when the account is read.
     pub shows_keys: bool,
-    /// Return `null` instead of an empty list.
+    /// Whether the simulated Palette returns `null` instead of an empty list.
     pub null_lists: bool,
     /// Ignore request fields that are not in the API specification, instead of rejecting them.
     pub drops_unknown_fields: bool,

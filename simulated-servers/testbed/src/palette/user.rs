@@ -224,7 +224,7 @@ pub struct PaletteUser {
     pub email: String,
     /// The password that the simulated Palette user logs in with.
     pub password: String,
-    /// An API key of this user.
+    /// An API key that authenticates as the simulated Palette user.
     pub api_key: String,
 }
 
