@@ -12,7 +12,7 @@ export abstract class Awaitable<T> {
     return this.constructor.name;
   }
 
-  /** Same as `Promise.then`. This method makes the object awaitable. */
+  /** Handles the call's result, as `Promise.then` does. This method makes the object awaitable. */
   then<A = T, B = never>(fulfilled?: ((value: T) => A | PromiseLike<A>) | null, rejected?: ((reason: unknown) => B | PromiseLike<B>) | null): Promise<A | B> {
     return this._begin().then(fulfilled, rejected);
   }

@@ -24,6 +24,6 @@ export interface WaitOptions extends Pick<CallOptions, 'signal'> {
   minDelayMs?: number | undefined;
   /** Maximum delay between polls. Default: 30,000. */
   maxDelayMs?: number | undefined;
-  /** Called after each poll. If it throws, the wait ends with that error. */
+  /** Called after each poll of a wait. If the callback throws, the wait fails with the callback's error. */
   onProgress?: ((progress: WaitProgress) => void) | undefined;
 }

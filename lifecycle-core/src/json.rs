@@ -146,8 +146,8 @@ fn written<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal> {
     canonical_json(value).map_err(|error| Refusal::new(Code::Invalid, error.to_string()))
 }
 
-/// JSON version of [`validate`](crate::validate): takes a [`Desired`] and returns a list of
-/// [`Finding`](crate::Finding).
+/// Validates a desired state, as [`validate`](crate::validate) does, but with JSON text. Takes a [`Desired`] and
+/// returns a list of [`Finding`](crate::Finding).
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
@@ -155,8 +155,8 @@ pub fn validate_json(desired: &str) -> Result<String, Refusal> {
     written(&crate::validate(&read_json::<Desired>(desired)?))
 }
 
-/// JSON version of [`admit`](crate::admit): takes a [`Request`] and a [`World`], and returns an
-/// [`Admission`](crate::Admission).
+/// Checks whether a request is allowed, as [`admit`](crate::admit) does, but with JSON text. Takes a [`Request`] and a
+/// [`World`], and returns an [`Admission`](crate::Admission).
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid, and like `admit` if the request is rejected.
@@ -165,7 +165,8 @@ pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
     written(&crate::admit(&request, &read_json(world)?)?)
 }
 
-/// JSON version of [`decide`](crate::decide): takes a [`World`] and returns a [`Decision`](crate::Decision).
+/// Returns the next actions, as [`decide`](crate::decide) does, but with JSON text. Takes a [`World`] and returns a
+/// [`Decision`](crate::Decision).
 ///
 /// ```
 /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
@@ -186,8 +187,8 @@ pub fn decide_json(world: &str) -> Result<String, Refusal> {
     written(&crate::decide(&read_json::<World>(world)?))
 }
 
-/// JSON version of [`preview`](crate::preview()): takes a [`World`], a [`Request`] and [`PreviewOptions`], and returns
-/// a [`Plan`](crate::Plan).
+/// Plans a request, as [`preview`](crate::preview()) does, but with JSON text. Takes a [`World`], a [`Request`] and
+/// [`PreviewOptions`], and returns a [`Plan`](crate::Plan).
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid. A rejected request is not an error: it appears in the plan's
@@ -204,8 +205,8 @@ pub fn preview_json(
     written(&crate::preview(&world, request.as_ref(), &options))
 }
 
-/// JSON version of [`plan_network`](crate::plan_network): takes a [`NetworkInput`] and returns a
-/// [`NetworkPlan`](crate::NetworkPlan).
+/// Calculates the IP addresses needed, as [`plan_network`](crate::plan_network) does, but with JSON text. Takes a
+/// [`NetworkInput`] and returns a [`NetworkPlan`](crate::NetworkPlan).
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.

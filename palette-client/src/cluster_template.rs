@@ -189,7 +189,7 @@ pub struct ClusterTemplateSummary {
     pub status: ClusterTemplateSummaryStatus,
 }
 
-/// The specification in a cluster template summary. Mirrors `v1ClusterTemplateSummarySpec`.
+/// The settings of a cluster template, as shown in a summary of the template. Mirrors `v1ClusterTemplateSummarySpec`.
 #[model]
 pub struct ClusterTemplateSummarySpec {
     /// The cloud type, such as `maas` or `all`.

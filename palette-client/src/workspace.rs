@@ -24,7 +24,7 @@ pub struct WorkspaceSummary {
     pub status: WorkspaceSummaryStatus,
 }
 
-/// The specification in a workspace summary. Mirrors `v1DashboardWorkspaceSpec`.
+/// The settings of a workspace, as shown in a summary of the workspace. Mirrors `v1DashboardWorkspaceSpec`.
 #[model]
 pub struct WorkspaceSummarySpec {
     /// The clusters in the workspace.

@@ -22,7 +22,8 @@ machine pools directly through MAAS, without Palette or Cluster API. For an intr
 which machines an edit to your document would replace, run `palette-maas plan`.";
 
 const GATEWAY: &str = "\
-A gateway document describes a Private Cloud Gateway, through which Palette reaches MAAS. For an introduction, see the guide \
+A gateway document describes a Private Cloud Gateway, through which Palette reaches MAAS. Only Palette uses gateways; Cluster API \
+connects to MAAS directly. For an introduction, see the guide \
 [Gateways](../guide/gateways.md). For each field, this page says when palette-maas uses the field, and whether changing the field replaces \
 gateway nodes. A gateway document never contains passwords or API keys. Each field of type *secret source* tells palette-maas to read a \
 secret from an environment variable, a file or a prompt.";

@@ -67,8 +67,8 @@ fn page_from(texts: &str) -> Result<String, String> {
     let mut page = Page::new("Error codes", FILE);
     page.paragraph(
         "Every palette-maas error has a code that is the same in the CLI, Python (`error.code`), Node.js (`error.code`) and Rust \
-         (`Error::code()`). A code never changes its meaning, so make your scripts check the code instead of the message text. Codes that start with `W_` \
-         are warnings. To diagnose a problem by its symptoms, see the page [Troubleshooting](../troubleshooting.md).",
+         (`Error::code()`). A code never changes its meaning, so make your scripts check the code instead of the message text. \
+         Codes that start with `W_` are warnings. To diagnose a problem by its symptoms, see the page [Troubleshooting](../troubleshooting.md).",
     );
     for (title, introduction, mut codes) in sections {
         page.heading(2, title);

@@ -419,7 +419,8 @@ impl fmt::Display for Verdict {
 pub struct Unblock {
     /// What the engine is waiting for, such as a machine or an approval.
     pub kind: UnblockKind,
-    /// Details, such as the node name, the expected time (`at_ms`, `eta_ms`) or the operator's task (`do`).
+    /// Details of what the engine is waiting for, such as the node name, the expected time (`at_ms`, `eta_ms`) or the
+    /// operator's task (`do`).
     pub args: Args,
 }
 

@@ -11,9 +11,9 @@ pub struct Memory {
     /// Version of the format in which the engine stores its memory. The version is always 1.
     #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
     pub v: u32,
-    /// Highest `now_ms` seen so far, which is used to detect clock jumps.
+    /// Latest time (`now_ms`) that the engine has received. The engine uses this time to detect clock jumps.
     pub clock_hwm_ms: Option<Millis>,
-    /// State of each cluster and gateway, keyed by name.
+    /// State that the engine remembers about each cluster and gateway, keyed by name.
     #[or_default]
     pub clusters: BTreeMap<Id, ClusterMemory>,
     /// State that the engine remembers about each pool, keyed by `cluster/pool`.
@@ -22,7 +22,7 @@ pub struct Memory {
     /// State that the engine remembers about each node, keyed by `cluster/node`.
     #[or_default]
     pub nodes: BTreeMap<String, NodeMemory>,
-    /// State of each machine, keyed by MAAS system ID.
+    /// State that the engine remembers about each machine, keyed by MAAS system ID.
     #[or_default]
     pub machines: BTreeMap<String, MachineMemory>,
 }
@@ -47,9 +47,10 @@ pub struct ClusterMemory {
     pub terminating_since_ms: Option<Millis>,
     /// Time since which the cluster's observations have been too incomplete to trust.
     pub doubted_since_ms: Option<Millis>,
-    /// State of the circuit breaker, if many nodes have failed at once.
+    /// State of the circuit breaker that stops node removals after many nodes fail at once. Absent if it has not
+    /// tripped.
     pub mass_failure: Option<MassFailure>,
-    /// etcd members that have no node: the time at which each was first seen, keyed by member ID.
+    /// Time at which the engine first saw each etcd member that has no node, keyed by member ID.
     #[or_default]
     pub ghosts: BTreeMap<String, Millis>,
 }
@@ -57,12 +58,13 @@ pub struct ClusterMemory {
 /// State of an open circuit breaker, which stops node removals after many nodes fail at once.
 #[plain(Default, Eq)]
 pub struct MassFailure {
-    /// Time at which the circuit breaker opened, in milliseconds since the Unix epoch.
+    /// Time at which the engine stopped removing nodes because many had failed, in milliseconds since the Unix epoch.
     pub since_ms: Millis,
-    /// Number of consecutive observations without the mass failure. The circuit breaker closes at 2.
+    /// Number of consecutive observations that no longer show many failed nodes. The engine resumes node removals after
+    /// 2 such observations.
     #[or_default]
     pub clear: u8,
-    /// Timestamp of the last observation that was counted, so that none is counted twice.
+    /// Timestamp of the last observation that was counted in `clear`, so that no observation is counted twice.
     #[or_default]
     pub as_of_ms: Millis,
 }
@@ -73,9 +75,10 @@ pub struct PoolMemory {
     /// Highest number used so far in a node name (`{pool}-{k}`).
     #[or_default]
     pub last_k: u32,
-    /// Size at which the pool was last complete. Scaling down lowers it.
+    /// Size of the pool when it last had all of its nodes. Scaling the pool down lowers this number.
     pub reached: Option<u32>,
-    /// Time at which a drain was last cancelled. Planned drains then wait for the policy's `cancel_hold_s`.
+    /// Time at which a drain in the pool was last cancelled. The next planned drain waits for the policy's
+    /// `cancel_hold_s` seconds after this time.
     pub last_cancel_ms: Option<Millis>,
     /// State of the rolling update in progress, if any.
     pub rollout: Option<RolloutMemory>,
@@ -88,7 +91,7 @@ pub struct RolloutMemory {
     pub revision: Rev,
     /// Time at which the rolling update began, in milliseconds since the Unix epoch.
     pub started_ms: Millis,
-    /// Time of the most recent progress, such as a node becoming active or being removed.
+    /// Time of the rolling update's most recent progress, such as a node becoming active or being removed.
     pub last_progress_ms: Millis,
     /// Number of new nodes that have failed since the last successful node of the target revision.
     #[or_default]
@@ -131,9 +134,9 @@ pub struct MachineMemory {
     pub stuck: bool,
     /// Time since which the machine has been allocated to a cluster without having a node.
     pub orphan_since_ms: Option<Millis>,
-    /// Number of times that the release has been retried.
+    /// Number of times that the engine has retried releasing the machine.
     #[or_default]
     pub tries: u32,
-    /// Time of the last release retry, in milliseconds since the Unix epoch.
+    /// Time at which the engine last retried releasing the machine, in milliseconds since the Unix epoch.
     pub tried_ms: Option<Millis>,
 }

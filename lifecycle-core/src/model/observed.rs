@@ -22,7 +22,7 @@ pub struct Observed {
     /// State of etcd, keyed by cluster or gateway name.
     #[or_default]
     pub etcd: BTreeMap<Id, EtcdView>,
-    /// Stored record of each cluster and gateway, keyed by name.
+    /// Reported state and lifecycle timestamps of each cluster and gateway, keyed by name.
     #[or_default]
     pub clusters: BTreeMap<Id, ClusterObs>,
     /// State of each Palette-managed gateway, keyed by name.
@@ -271,18 +271,18 @@ pub struct ClusterObs {
     /// Whether the API server of the first control-plane node has ever responded. Once true, it stays true.
     #[or_default]
     pub initialized: bool,
-    /// Time at which all pools were first complete, in milliseconds since the Unix epoch.
+    /// Time at which all of the cluster's pools first had all of their nodes, in milliseconds since the Unix epoch.
     pub provisioned_ms: Option<Millis>,
     /// Time at which the current update began, in milliseconds since the Unix epoch.
     pub update_started_ms: Option<Millis>,
-    /// Time at which the deletion began, in milliseconds since the Unix epoch.
+    /// Time at which the cluster's deletion began, in milliseconds since the Unix epoch.
     pub deletion_started_ms: Option<Millis>,
-    /// Time at which the abort began, in milliseconds since the Unix epoch.
+    /// Time at which aborting the cluster's provisioning began, in milliseconds since the Unix epoch.
     pub abort_started_ms: Option<Millis>,
     /// Description of a storage rebuild in progress, such as `ceph: 12 placement groups degraded`. While this is set,
     /// the engine drains and releases no further healthy nodes.
     pub rebuilding: Option<String>,
-    /// Request time of the cluster that this record belongs to. It distinguishes clusters that reuse a name.
+    /// Time at which the cluster's creation was requested. The time distinguishes clusters that reuse a name.
     pub requested_ms: Option<Millis>,
     /// MAAS system IDs of the machines that a force delete left unreleased, including those of earlier clusters with
     /// the same name.

@@ -26,8 +26,8 @@ pub struct Policy {
     pub max_concurrent_deploys: u32,
     /// Number of failed new nodes after which a rolling update is suspended. Default: 2.
     pub failure_limit: u32,
-    /// Quarantine period after a machine's first failure, in seconds. It doubles with each further failure.
-    /// Default: 1800.
+    /// Time for which the engine avoids allocating a machine after its first failure, in seconds. The time doubles with
+    /// each further failure. Default: 1800.
     pub quarantine_base_s: u32,
     /// Maximum time for which the engine avoids allocating a machine that failed, in seconds. Default: 86400.
     pub quarantine_max_s: u32,

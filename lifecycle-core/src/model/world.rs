@@ -17,7 +17,7 @@ pub struct World {
     /// Observed state of MAAS, Kubernetes and etcd.
     #[or_default]
     pub observed: Observed,
-    /// The `memory` of the previous decision. Losing it is safe.
+    /// The `memory` from the engine's previous decision, which holds timers and failure counts. You can safely omit it.
     #[or_default]
     pub memory: Memory,
     /// Limits, timeouts and step durations that the engine uses for its decisions.

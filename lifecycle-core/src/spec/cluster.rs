@@ -78,9 +78,9 @@ pub struct ClusterDocument {
     /// Worker pools of the cluster. Default: none.
     #[or_default]
     pub workers: Vec<WorkerPoolDocument>,
-    /// Names of the worker pools, in the order in which to update them. The pools are updated one at a time, and
-    /// unlisted pools are updated last. If the list is empty, Palette chooses the order, and `managed_by: engine`
-    /// updates the pools in name order.
+    /// Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
+    /// pool finishes, and unlisted pools are updated last. If the list is empty, Palette chooses the order, and
+    /// `managed_by: engine` updates the pools in name order.
     #[or_default]
     pub update_order: Vec<String>,
     /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,

@@ -34,7 +34,7 @@ pub struct GatewayDocument {
     /// Free-text description of the gateway.
     pub description: Option<String>,
     /// Back end that manages the gateway. A gateway document with `managed_by: engine` can be previewed but not
-    /// applied. Default: `palette`.
+    /// applied. Gateways do not support `cluster_api`. Default: `palette`.
     #[serde(default = "palette", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
