@@ -5,7 +5,8 @@ use crate::{Id, Millis, Rev};
 
 /// State that [`decide`](crate::decide) carries from one call to the next, such as timers and failure counts.
 ///
-/// Copy it from each decision into the next `World`. Losing it is safe, but can delay a force delete or a quarantine.
+/// Copy the memory from each decision into the next `World`. Losing the memory is safe, but can delay a force delete or
+/// the quarantine of a failing machine.
 #[plain(Eq)]
 pub struct Memory {
     /// Version of the format in which the engine stores its memory. The version is always 1.
