@@ -7,7 +7,7 @@
  * safe to repeat as long as its guard holds.
  */
 export type Action = {
-  /** Attempt number, starting at 1. For display only. */
+  /** Number of this attempt at the action, starting at 1. The number is used only for display. */
   attempt: number;
   /** Preconditions to check immediately before executing the action. An action without a guard is unconditional. */
   guard?: Guard | null;
@@ -37,7 +37,7 @@ export type Action = {
 } | {
   /** Name of the cluster or gateway that the timestamp belongs to. */
   cluster: string;
-  /** Which timestamp to store. */
+  /** Which timestamp of the cluster or node to store. */
   field: RecordField;
   /** Name of the node that the timestamp belongs to. Only set for `joined_ms`. */
   node?: string | null;
@@ -45,11 +45,11 @@ export type Action = {
   value: number;
   verb: 'record';
 } | {
-  /** Name of the node to add. */
+  /** Name of the node to add to the control-plane endpoint. */
   node: string;
   verb: 'attach_endpoint';
 } | {
-  /** Name of the node to remove. */
+  /** Name of the node to remove from the control-plane endpoint. */
   node: string;
   verb: 'detach_endpoint';
 } | {
@@ -95,7 +95,7 @@ export type Action = {
 } | {
   /** Hash of the new labels and taints. */
   inplace_revision: string;
-  /** Name of the node to update. */
+  /** Name of the node whose labels and taints to update. */
   node: string;
   verb: 'apply_in_place';
 } | {
@@ -158,7 +158,7 @@ export interface Alternative {
   change: Change;
   /** Estimated duration in seconds, if every step takes its median time. */
   duration_p50_s: number;
-  /** Whether this alternative reaches the desired state. */
+  /** Whether the alternative plan reaches the desired state. */
   feasible: boolean;
   /** Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`. */
   min_available: Record<string, number>;
@@ -208,11 +208,11 @@ export type Arch = 'amd64' | 'arm64';
 
 /** Settings for scheduled backups of the cluster's Kubernetes objects and volumes. */
 export interface BackupPolicy {
-  /** Also back up persistent volumes. Default: `false`. */
+  /** Include persistent volumes in the backups. Default: `false`. */
   include_all_disks?: boolean;
   /**
-   * Whether to back up cluster-scoped resources: `always`, `never`, or `auto` for only those related to the
-   * backed-up objects. Default: `auto`.
+   * Whether to back up cluster-scoped Kubernetes resources: `always`, `never` or `auto`. With `auto`, a backup
+   * includes only the cluster-scoped resources that are related to the backed-up objects. Default: `auto`.
    */
   include_cluster_resources?: IncludeClusterResources;
   /** Name of the backup location in Palette. */
@@ -223,7 +223,7 @@ export interface BackupPolicy {
   prefix?: string | null;
   /** Cron schedule for the backups. */
   schedule: Schedule;
-  /** Retention period of each backup, in hours. Minimum: 1. */
+  /** Retention period of each backup, in hours. The minimum is 1 hour. */
   ttl_hours: number;
 }
 
@@ -271,7 +271,7 @@ export interface Choice {
 export interface CloudAccount {
   /** Name of the Private Cloud Gateway through which Palette reaches MAAS. */
   gateway: string;
-  /** Name of the cloud account. The account is created if it does not exist. */
+  /** Name of the Palette cloud account. `apply` creates the cloud account if it does not exist. */
   name: string;
 }
 
@@ -325,22 +325,25 @@ export type ClusterChange = {
  */
 export interface ClusterDocument {
   /**
-   * Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is a path relative to the
-   * document, or inline multi-line YAML. Cluster API only: with Palette, add packs to the cluster profile instead.
-   * Default: none.
+   * Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
+   * manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
+   * field is ignored, so add packs to the cluster profile instead. Default: none.
    */
   addons?: string[];
-  /** Palette cloud account that gives access to MAAS. Required when `managed_by` is `palette`. */
+  /** Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`. */
   cloud_account?: CloudAccount | null;
-  /** Palette cluster profile to deploy, with optional pack overrides. Required when `managed_by` is `palette`. */
+  /**
+   * Palette cluster profile to deploy, with optional pack overrides. This field is required when `managed_by` is
+   * `palette`.
+   */
   cluster_profile?: ClusterProfile | null;
   /** Size, machine constraints and update settings of the control plane. */
   control_plane: ControlPlaneDocument;
   /** Free-text description of the cluster. */
   description?: string | null;
-  /** MAAS DNS domain of the cluster's machines. Cannot be changed after the cluster is created. */
+  /** MAAS DNS domain of the cluster's machines. You cannot change the domain after the cluster is created. */
   domain: string;
-  /** Palette management features: OS patching, scans and backups. All are disabled by default. */
+  /** Palette management features: OS patching, scans and backups. All of the features are disabled by default. */
   features?: Features;
   /**
    * MAAS image to deploy, such as `ubuntu/jammy` or `custom/golden`. Cluster API requires an image that includes
@@ -348,19 +351,19 @@ export interface ClusterDocument {
    */
   image?: string | null;
   /**
-   * Kubernetes version of the nodes, such as `1.33.4`. Required with Cluster API. With Palette, set it to the
-   * cluster profile's version so that upgrade rules are checked before any request is sent.
+   * Kubernetes version of the nodes, such as `1.33.4`. Cluster API requires this field. With Palette, set this field
+   * to the cluster profile's Kubernetes version, so that palette-maas can check an upgrade before it starts.
    */
   kubernetes_version?: Version | null;
   /**
    * Back end that creates and updates the cluster: `palette`, or `cluster_api` (Cluster API with the MAAS provider).
-   * You can also preview a cluster with `engine`, but not apply it. Default: `palette`.
+   * A cluster document with `managed_by: engine` can be previewed but not applied. Default: `palette`.
    */
   managed_by?: ManagedBy;
   /**
-   * Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
-   * fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
-   * Default: no limit.
+   * Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
+   * `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
+   * (rounded down). Default: no limit.
    */
   max_lost?: Pct | null;
   /** Name of the cluster: 1 to 63 lowercase letters, digits and dashes. */
@@ -369,20 +372,22 @@ export interface ClusterDocument {
   network?: NetworkDocument;
   /** NTP servers for the nodes. Default: the servers configured in the image. */
   ntp_servers?: string[];
-  /** Version of the document format. Must be 1. Default: 1. */
+  /** Version of the document format, which must be 1. Default: 1. */
   schema_version?: number;
   /** Public SSH keys that are authorized to log in to the nodes. Default: none. */
   ssh_keys?: string[];
   /** Palette tags for the cluster, each either `key:value` or a single word. Default: none. */
   tags?: string[];
   /**
-   * Names of worker pools, in the order in which to update them. Each pool starts after the previous one finishes,
-   * and unlisted pools go last. By default, Palette chooses the order and the engine sorts by name.
+   * Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
+   * pool finishes, and unlisted pools are updated last. If the list is empty, Palette chooses the order, and
+   * `managed_by: engine` updates the pools in name order.
    */
   update_order?: string[];
   /**
-   * Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. The
-   * CNI plugin must not alter the host network: Cilium works, but Calico does not. Default: `false`.
+   * Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. On
+   * VM hosts, the cluster's CNI plugin must not alter the host network: Cilium works, but Calico does not. Default:
+   * `false`.
    */
   vm_hosts?: boolean;
   /** Worker pools of the cluster. Default: none. */
@@ -393,9 +398,12 @@ export interface ClusterDocument {
 export interface ClusterMemory {
   /** Time since which the cluster's observations have been too incomplete to trust. */
   doubted_since_ms?: number | null;
-  /** etcd members that have no node: the time at which each was first seen, keyed by member ID. */
+  /** Time at which the engine first saw each etcd member that has no node, keyed by member ID. */
   ghosts?: Record<string, number>;
-  /** State of the circuit breaker, if many nodes have failed at once. */
+  /**
+   * State of the circuit breaker that stops node removals after many nodes fail at once. Absent if it has not
+   * tripped.
+   */
   mass_failure?: MassFailure | null;
   /** Time at which the cluster began Deleting or Aborting. The 15-minute wait for a force delete starts at this time. */
   terminating_since_ms?: number | null;
@@ -403,9 +411,9 @@ export interface ClusterMemory {
 
 /** Stored record of a cluster or gateway: its reported state and lifecycle timestamps. */
 export interface ClusterObs {
-  /** Time at which the abort began, in milliseconds since the Unix epoch. */
+  /** Time at which aborting the cluster's provisioning began, in milliseconds since the Unix epoch. */
   abort_started_ms?: number | null;
-  /** Time at which the deletion began, in milliseconds since the Unix epoch. */
+  /** Time at which the cluster's deletion began, in milliseconds since the Unix epoch. */
   deletion_started_ms?: number | null;
   /** Whether the API server of the first control-plane node has ever responded. Once true, it stays true. */
   initialized?: boolean;
@@ -416,14 +424,14 @@ export interface ClusterObs {
    * the same name.
    */
   orphans?: string[];
-  /** Time at which all pools were first complete, in milliseconds since the Unix epoch. */
+  /** Time at which all of the cluster's pools first had all of their nodes, in milliseconds since the Unix epoch. */
   provisioned_ms?: number | null;
   /**
    * Description of a storage rebuild in progress, such as `ceph: 12 placement groups degraded`. While this is set,
    * the engine drains and releases no further healthy nodes.
    */
   rebuilding?: string | null;
-  /** Request time of the cluster that this record belongs to. It distinguishes clusters that reuse a name. */
+  /** Time at which the cluster's creation was requested. The time distinguishes clusters that reuse a name. */
   requested_ms?: number | null;
   /** State that Palette reports. For an engine-managed cluster, the only value is `deleted`. */
   state?: string | null;
@@ -467,15 +475,18 @@ export interface ClusterPreview {
 
 /** Reference to a Palette cluster profile by name or UID, with optional overrides. */
 export interface ClusterProfile {
-  /** Name of the cluster profile. Set either `name` or `uid`. */
+  /** Name of the cluster profile. Identify the profile by either `name` or `uid`. */
   name?: string | null;
-  /** Pack values that override those of the profile for this cluster. Default: none. */
+  /** Pack values for this cluster, which override the values in the cluster profile. Default: none. */
   packs?: PackOverride[];
-  /** UID of the cluster profile. Set either `name` or `uid`. */
+  /** UID of the cluster profile. Identify the profile by either `name` or `uid`. */
   uid?: string | null;
   /** Values for the profile's variables, keyed by variable name. Default: none. */
   variables?: Record<string, string>;
-  /** Version of the cluster profile. Only valid with `name`. Default: the latest version. */
+  /**
+   * Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
+   * latest version.
+   */
   version?: string | null;
 }
 
@@ -488,7 +499,7 @@ export interface ClusterProfile {
 export interface ClusterSpec {
   /** Time at which an abort of the cluster's provisioning was requested, in milliseconds since the Unix epoch. */
   abort_requested_ms?: number | null;
-  /** Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. */
+  /** Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. */
   allow_large_control_plane?: boolean;
   /** Names of the nodes that an operator has confirmed to be powered off. */
   confirmed_off?: string[];
@@ -500,7 +511,7 @@ export interface ClusterSpec {
   etcd?: Etcd;
   /** The accepted force delete request, if there is one. */
   force_delete?: ForceDelete | null;
-  /** Name of the cluster. Must be unique among clusters and gateways. */
+  /** Name of the cluster. The name must be unique among clusters and gateways. */
   id: string;
   /**
    * Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
@@ -555,7 +566,7 @@ export interface Comparison {
 export interface Condition {
   /** Details of the condition, such as the affected node. */
   args: Record<string, unknown>;
-  /** Type of the condition. */
+  /** Code that identifies the status condition. */
   code: ConditionCode;
 }
 
@@ -576,20 +587,22 @@ export interface ConditionSeen {
 
 /** The `control_plane` section of a cluster document: size, machine constraints and update settings. */
 export interface ControlPlaneDocument {
-  /** Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. Default: `false`. */
+  /** Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. Default: `false`. */
   allow_large_control_plane?: boolean;
   /** Allow workloads to be scheduled on the control-plane nodes. Default: `false`. */
   allow_workloads?: boolean;
-  /** Time allowed for draining a node, in seconds. Palette ignores it. Default: 900. */
+  /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
   drain_deadline_s?: number;
   /**
-   * How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
-   * Palette and Cluster API, the MAAS settings apply. Default: `none`.
+   * How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
+   * `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+   * `none`.
    */
   erase?: Erase;
   /**
-   * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
-   * 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+   * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
+   * API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
+   * series. Default: `false`.
    */
   in_memory?: boolean;
   /** Kubernetes labels to set on the pool's nodes. Default: none. */
@@ -598,27 +611,29 @@ export interface ControlPlaneDocument {
   machines: MachineRequirements;
   /**
    * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
-   * disables replacement. Only used with Cluster API. Default: `40%`.
+   * disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
    */
   max_unhealthy?: Pct;
   /**
-   * Name of the control-plane pool. The engine names its nodes `{name}-1`, `{name}-2` and so on.
-   * Default: `control-plane`.
+   * Name of the control-plane pool. With `managed_by: engine`, the pool's nodes are named `{name}-1`, `{name}-2` and
+   * so on. Default: `control-plane`.
    */
   name?: string;
   /**
-   * What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
-   * PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+   * Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+   * node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
    */
   on_drain_deadline?: OnDrainDeadline;
   /**
-   * What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
-   * and Cluster API always wait once the update has started. Default: `wait`.
+   * Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
+   * `fallback_contract` or `refuse`. After an update has started, Palette and Cluster API always wait for a free
+   * machine. Default: `wait`.
    */
   on_no_spare?: OnNoSpare;
   /**
-   * Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
-   * with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
+   * Run the nodes as virtual machines that MAAS creates on its VM hosts. For virtual nodes, the minimums in
+   * `machines` set the size of each VM, and the disk defaults to 60 GB. The resource pool, zones and tags in
+   * `machines` select the VM hosts. Default: `false`.
    */
   on_vm_hosts?: boolean;
   /**
@@ -717,13 +732,13 @@ export type DeployMode = 'init' | 'join_control_plane' | 'join_worker';
  * request.
  */
 export interface Desired {
-  /** Specs of all clusters. */
+  /** Desired state of each cluster. */
   clusters?: ClusterSpec[];
   /** Machines that are in maintenance. The engine drains their nodes, and skips them until the maintenance ends. */
   maintenance?: MachineSet[];
   /** Specs of all Private Cloud Gateways. */
   pcgs?: PcgSpec[];
-  /** Version of this format. Must be 1. */
+  /** Version of the desired state's format, which must be 1. */
   schema_version?: number;
 }
 
@@ -731,7 +746,7 @@ export interface Desired {
 export interface Diagnostic {
   /** Details of the inconsistency, such as the affected machine. */
   args: Record<string, unknown>;
-  /** Type of the inconsistency. */
+  /** Code that identifies the inconsistency that the engine found. */
   code: DiagnosticCode;
 }
 
@@ -768,7 +783,7 @@ export interface Drain {
   state?: DrainState;
 }
 
-/** Who started a node's drain. */
+/** The party that started draining a node. */
 export type DrainBy = 'none' | 'engine' | 'operator';
 
 /** Progress of a node's drain. */
@@ -784,9 +799,9 @@ export interface EraseRate {
    * duration.
    */
   deadline_min_s: number;
-  /** Median throughput, in MB/s. */
+  /** Median speed of erasing a disk, in MB/s. */
   p50_mb_s: number;
-  /** Throughput that 90% of erases reach, in MB/s. */
+  /** Speed that 90% of disk erasures reach or exceed, in MB/s. */
   p90_mb_s: number;
 }
 
@@ -817,7 +832,7 @@ export interface EtcdView {
   as_of_ms: number;
   /** The members that etcd reported. */
   members?: EtcdMember[];
-  /** Whether etcd responded to the query. */
+  /** Whether etcd responded when its members were queried. */
   reachable?: boolean;
 }
 
@@ -942,7 +957,7 @@ export interface Exclusion {
 export interface Explain {
   /** The values on which the rule based its verdict. */
   facts: Record<string, unknown>;
-  /** Human-readable explanation. */
+  /** Human-readable explanation of the engine's decision. */
   message: string;
   /** ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs. */
   rule: string;
@@ -958,7 +973,7 @@ export interface Explain {
 
 /** Palette management features of a cluster. Each feature is disabled unless you set it. */
 export interface Features {
-  /** Scheduled cluster backups. Default: disabled. */
+  /** Scheduled backups of the cluster. Default: disabled. */
   backup_policy?: BackupPolicy | null;
   /** OS patching of the nodes. Default: disabled. */
   machine_management?: OsPatching | null;
@@ -987,7 +1002,7 @@ export interface Finding {
   args: Record<string, unknown>;
   /** Stable code that identifies the problem, such as `E_CAPACITY`. */
   code: Code;
-  /** Suggested fix. May be empty. */
+  /** Suggested fix for the problem. May be empty. */
   hint: string;
   /** Human-readable description of the problem. */
   message: string;
@@ -1031,7 +1046,7 @@ export interface GatewayDocument {
   description?: string | null;
   /** MAAS DNS domain of the gateway's machines. */
   domain: string;
-  /** Private registry that hosts the installation images. Default: Palette's registry. */
+  /** Private registry that hosts the container images for installing the gateway. Default: Palette's registry. */
   image_registry?: ImageRegistry | null;
   /** Kubernetes version of the gateway nodes, such as `1.33.4`. */
   kubernetes_version?: Version | null;
@@ -1040,16 +1055,19 @@ export interface GatewayDocument {
   /** OS patching of the gateway nodes. Default: disabled. */
   machine_management?: OsPatching | null;
   /**
-   * Constraints for the MAAS machines of the gateway. Palette requires at least 4 CPU cores, 8192 MiB of memory and
-   * a 60 GiB (65 GB) disk.
+   * Constraints for the MAAS machines of the gateway. Palette requires each gateway machine to have at least 4 CPU
+   * cores, 8192 MiB of memory and a 60 GiB (65 GB) disk.
    */
   machines: MachineRequirements;
   /**
-   * Back end that manages the gateway. You can preview a gateway with `engine`, but not apply it.
-   * Default: `palette`.
+   * Back end that manages the gateway. A gateway document with `managed_by: engine` can be previewed but not
+   * applied. Gateways do not support `cluster_api`. Default: `palette`.
    */
   managed_by?: ManagedBy;
-  /** Name of the gateway: 1 to 63 lowercase letters, digits and dashes. Must be unique among clusters and gateways. */
+  /**
+   * Name of the gateway: 1 to 63 lowercase letters, digits and dashes. The name must be unique among clusters and
+   * gateways.
+   */
   name: string;
   /** IP address ranges for machines, pods and services. */
   network?: NetworkDocument;
@@ -1057,19 +1075,22 @@ export interface GatewayDocument {
   node_affinity?: boolean;
   /** NTP servers for the nodes. Default: the servers configured in the image. */
   ntp_servers?: string[];
-  /** What an upgrade does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Default: `wait`. */
+  /**
+   * Action to take if a gateway upgrade finds no free machine for the new node: `wait`, `fallback_contract` or
+   * `refuse`. Default: `wait`.
+   */
   on_no_spare?: OnNoSpare;
   /** Palette URL and credentials for the gateway installation. */
   palette?: PaletteAccess | null;
   /** HTTP proxy for the gateway and for every cluster that uses the gateway. Default: no proxy. */
   proxy?: Proxy | null;
-  /** Version of the document format. Must be 1. Default: 1. */
+  /** Version of the document format, which must be 1. Default: 1. */
   schema_version?: number;
-  /** Number of gateway nodes: 1 or 3. You can scale up from 1 to 3, but not down. */
+  /** Number of gateway nodes: 1 or 3. You can scale a gateway up from 1 node to 3, but you cannot scale it down. */
   size: number;
   /** Public SSH keys that are authorized to log in to the nodes. Default: none. */
   ssh_keys?: string[];
-  /** Where to read the Ubuntu Pro token from. Set it to attach the nodes to Ubuntu Pro. */
+  /** Source of the token that attaches the gateway nodes to an Ubuntu Pro subscription. */
   ubuntu_pro_token?: SecretSource | null;
 }
 
@@ -1108,7 +1129,7 @@ export type GatewayStep = {
 export interface Guard {
   /** The timestamp to record must not be stored yet. For `update_started_ms`, an older stored value is also allowed. */
   field_absent?: boolean;
-  /** Minimum number of healthy etcd voters. */
+  /** Minimum number of healthy etcd voters for the action to run. */
   healthy_now?: number | null;
   /** The node with this name must be a healthy etcd voter. */
   healthy_voter?: string | null;
@@ -1125,19 +1146,19 @@ export interface Guard {
   machine_left?: boolean;
   /** The node's etcd member must be known to be unhealthy. */
   member_unhealthy?: boolean;
-  /** etcd must have exactly these member IDs. */
+  /** The exact IDs of the members that etcd must have for the action to run. */
   members?: string[] | null;
-  /** etcd must have no learner. */
+  /** Whether the action requires that etcd has no learner (non-voting member). */
   no_learner?: boolean;
-  /** The cluster must have no machines left. */
+  /** Whether the action requires that the cluster has no machines left. */
   no_machine_left?: boolean;
-  /** The node must not be Ready. */
+  /** Whether the action requires that the node is not Ready. */
   node_not_ready?: boolean;
   /** The machine must have this owner, or no owner. */
   owner?: OwnerRule | null;
-  /** The machine must be in this power state. */
+  /** The power state that the machine must be in for the action to run. */
   power?: Power | null;
-  /** The machine must have this MAAS status. */
+  /** The MAAS status that the machine must have for the action to run. */
   status?: MachineStatus | null;
   /** The etcd member to remove must be a learner. */
   target_is_learner?: boolean;
@@ -1145,7 +1166,7 @@ export interface Guard {
   terminating_or_not_member?: boolean;
   /** The control plane must not be initialized, and none of its nodes may have joined. */
   uninitialised?: boolean;
-  /** Maximum age of the etcd observation, in seconds. */
+  /** Maximum age, in seconds, that the observed etcd state may have for the action to run. */
   view_max_age_s?: number | null;
 }
 
@@ -1168,15 +1189,15 @@ export interface ImageRegistry {
   ca_certificate?: string | null;
   /** Skip verification of the registry's TLS certificate. Default: `false`. */
   insecure?: boolean;
-  /** Path to a file that maps other registries to their mirrors. */
+  /** Path to a file that maps container registries to the mirrors to use instead. */
   mirrors?: string | null;
   /** Name of the registry. */
   name: string;
-  /** Where to read the password of `user` from. */
+  /** Source of the password for the account in `user`. */
   password?: SecretSource | null;
   /** URL of the registry, such as `https://registry.example.com`. */
   url: string;
-  /** Username for the registry. Requires `password`. */
+  /** Username for the registry. If you set `user`, also set `password`. */
   user?: string | null;
 }
 
@@ -1207,7 +1228,10 @@ export interface InstalledGateway {
 export interface KubernetesWorkers {
   /** Name of the kubeconfig context to use. Default: the current context. */
   context?: string | null;
-  /** Path to a kubeconfig file, relative to the document. It must authenticate with a token or a client certificate. */
+  /**
+   * Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token or a client
+   * certificate.
+   */
   kubeconfig: string;
 }
 
@@ -1271,24 +1295,24 @@ export interface Lost {
 
 /** URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values. */
 export interface MaasAccess {
-  /** Where to read the MAAS API key (`consumer:key:secret`) from. */
+  /** Source of the MAAS API key, which has the format `consumer:key:secret`. */
   api_key: SecretSource;
   /**
-   * Subnets (CIDRs), in order of preference, from which the DNS record of a cluster's API server takes its IP
-   * addresses. Default: none.
+   * Subnets (CIDRs), in order of preference, for the IP addresses in the DNS record of each cluster's Kubernetes API
+   * server. Default: none.
    */
   preferred_subnets?: string[];
   /** Share the gateway's cloud account with all Palette projects. Default: `false`. */
   share_with_projects?: boolean;
-  /** MAAS URL as seen from the gateway nodes, such as `http://10.11.12.13:5240/MAAS`. Must end in `/MAAS`. */
+  /** URL at which the gateway nodes reach MAAS, such as `http://10.11.12.13:5240/MAAS`. The URL must end in `/MAAS`. */
   url: string;
 }
 
 /** Observed state of a MAAS machine: its status, hardware, location and owner. */
 export interface Machine {
-  /** CPU architecture in MAAS notation, such as `amd64/generic`. */
+  /** CPU architecture of the machine in MAAS notation, such as `amd64/generic`. */
   arch?: string;
-  /** Number of CPU cores. */
+  /** Number of CPU cores in the machine. */
   cpu?: number;
   /** Size of each disk in GB, with the boot disk first. */
   disk_gb?: number[];
@@ -1301,7 +1325,7 @@ export interface Machine {
   hostname?: string;
   /** Whether the machine is locked in MAAS. The engine never changes a locked machine. */
   locked?: boolean;
-  /** Memory, in MiB. */
+  /** Memory of the machine, in MiB. */
   mem_mib?: number;
   /**
    * The cluster, pool and node that use the machine, as recorded in its MAAS agent name and workload annotations.
@@ -1314,7 +1338,7 @@ export interface Machine {
   reservation?: string | null;
   /** Name of the machine's MAAS resource pool. */
   resource_pool?: string;
-  /** MAAS status, such as `ready` or `deployed`. */
+  /** The machine's MAAS status, such as `ready` or `deployed`. */
   status: MachineStatus;
   /**
    * Time at which the machine entered this status, in milliseconds since the Unix epoch. MAAS does not report it, so
@@ -1331,19 +1355,22 @@ export interface Machine {
 
 /** Constraints that a MAAS machine must meet to be allocated to a machine pool. Every constraint is optional. */
 export interface MachineConditions {
-  /** CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture. */
+  /** CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any architecture. */
   arch?: string | null;
   /** MAAS availability zones to spread the machines across. Default: any zone. */
   availability_zones?: string[];
-  /** Minimum number of CPU cores. Default: no minimum. */
+  /** Minimum number of CPU cores that a machine must have. Default: no minimum. */
   min_cpu?: number;
-  /** Minimum size of the boot disk, in GB (10⁹ bytes). Default: no minimum. */
+  /** Minimum size of a machine's boot disk, in GB (10⁹ bytes). Default: no minimum. */
   min_disk_gb?: number;
-  /** Minimum memory, in MiB. Default: no minimum. */
+  /** Minimum memory that a machine must have, in MiB. Default: no minimum. */
   min_memory_mib?: number;
-  /** MAAS resource pool to allocate from. An empty string allows any resource pool. Default: `default`. */
+  /**
+   * MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. Default:
+   * `default`.
+   */
   resource_pool?: string;
-  /** MAAS tags that a machine must have. All listed tags are required. Default: none. */
+  /** MAAS tags that a machine must have. A machine needs all of the listed tags. Default: none. */
   tags?: string[];
 }
 
@@ -1364,46 +1391,51 @@ export interface MachineMemory {
   returning_since_ms?: number | null;
   /** Whether the machine's release has failed or exceeded its deadline. */
   stuck?: boolean;
-  /** Time of the last release retry, in milliseconds since the Unix epoch. */
+  /** Time at which the engine last retried releasing the machine, in milliseconds since the Unix epoch. */
   tried_ms?: number | null;
-  /** Number of times that the release has been retried. */
+  /** Number of times that the engine has retried releasing the machine. */
   tries?: number;
 }
 
 /** A group of MAAS machines that are deployed with the same image and user data. */
 export interface MachinePool {
-  /** Time allowed for draining a node, in seconds. Only used with `kubernetes`. Default: 900. */
+  /**
+   * Time allowed for draining a node, in seconds. This field applies only if the document has a `kubernetes`
+   * section. Default: 900.
+   */
   drain_deadline_s?: number;
   /** How MAAS erases the disks when a machine is released: `none`, `quick` or `secure`. Default: `none`. */
   erase?: Erase;
-  /** MAAS image to deploy, such as `ubuntu/noble`. Changing it replaces the pool's machines. */
+  /** MAAS image to deploy, such as `ubuntu/noble`. Changing the image replaces the pool's machines. */
   image: string;
   /**
-   * Deploy the image to memory (ephemeral deployment) without writing to the disks. Requires at least 16 GiB of
-   * memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+   * Deploy the image to memory (ephemeral deployment) without writing to the disks. In-memory deployment requires at
+   * least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release series.
+   * Default: `false`.
    */
   in_memory?: boolean;
   /**
-   * Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the names that MAAS shows when
-   * the pool first allocates the machine. Requires `same_machine`. Default: none.
+   * Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the disk names that MAAS shows
+   * when the machine is first allocated to the pool. This field requires `same_machine: true`. Default: none.
    */
   keep_disks?: string[];
   /** Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`. */
   machines?: MachineConditions;
   /** Maximum number of machines that are replaced at the same time. Default: 1. */
   max_parallel?: number;
-  /** Maximum size to which `palette-maas pools scale` can scale the pool. Requires `min_size`. */
+  /** Maximum size to which `palette-maas pools scale` can scale the pool. If you set this field, also set `min_size`. */
   max_size?: number | null;
   /**
-   * Minimum size to which `palette-maas pools scale` can scale the pool. Requires `max_size`. Must be at least 1,
-   * because the desired size is stored on one of the pool's machines.
+   * Minimum size to which `palette-maas pools scale` can scale the pool. If you set this field, also set `max_size`.
+   * The minimum must be at least 1, because palette-maas stores the pool's desired size on one of its machines in
+   * MAAS.
    */
   min_size?: number | null;
-  /** Name of the pool: 1 to 63 lowercase letters, digits and dashes. Must be unique in the document. */
+  /** Name of the pool: 1 to 63 lowercase letters, digits and dashes. The name must be unique in the document. */
   name: string;
   /**
-   * What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` it by deleting the remaining pods.
-   * Default: `wait`.
+   * Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+   * deletion of the remaining pods. Default: `wait`.
    */
   on_drain_deadline?: OnDrainDeadline;
   /** Readiness check for deployed machines. By default, a machine is ready as soon as it is deployed. */
@@ -1416,23 +1448,23 @@ export interface MachinePool {
    */
   rolling_update?: Strategy;
   /**
-   * Redeploy an outdated machine instead of replacing it with a different machine. Requires
-   * `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
+   * Redeploy an outdated machine instead of replacing it with a different machine. Redeploying the same machine
+   * requires `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
    */
   same_machine?: boolean;
   /**
-   * Number of machines. If `min_size` and `max_size` are set, this is only the initial size, and
-   * `palette-maas pools scale` changes it afterwards.
+   * Number of machines in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and you
+   * resize the pool with `palette-maas pools scale`.
    */
   size: number;
   /**
-   * Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails is
-   * marked Broken, and another machine is allocated. Default: none.
+   * Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails a
+   * test is marked Broken, and another machine is allocated instead. Default: none.
    */
   tests?: string[];
   /**
-   * cloud-init user data: a path relative to the document, or inline multi-line text. Changing the content replaces
-   * the pool's machines.
+   * The machines' cloud-init user data: either a file path relative to the document, or inline multi-line text.
+   * Changing the user data's content replaces the pool's machines.
    */
   user_data?: string | null;
 }
@@ -1440,31 +1472,32 @@ export interface MachinePool {
 /** Constraints for the MAAS machines of a node pool. A machine must meet all of them. */
 export interface MachineRequirements {
   /**
-   * CPU architecture: `amd64` or `arm64`. Palette does not select machines by architecture, so also use a tag or a
-   * resource pool. Default: `amd64`.
+   * CPU architecture of the machines: `amd64` or `arm64`. Palette does not select machines by architecture, so also
+   * select them with a MAAS tag or resource pool. Default: `amd64`.
    */
   arch?: Arch;
   /** MAAS availability zones to spread the nodes across. Default: any zone. */
   availability_zones?: string[];
-  /** Minimum number of CPU cores. */
+  /** Minimum number of CPU cores that a machine must have. */
   min_cpu: number;
   /**
-   * Minimum size of the boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also use a
-   * tag or a resource pool. Default: no minimum.
+   * Minimum size of a machine's boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also
+   * select them with a MAAS tag or resource pool. Default: no minimum.
    */
   min_disk_gb?: number;
-  /** Minimum memory, in MiB. */
+  /** Minimum memory that a machine must have, in MiB. */
   min_memory_mib: number;
-  /** MAAS resource pool to allocate from. An empty string allows any resource pool. */
+  /** MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. */
   resource_pool: string;
   /**
-   * Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. The engine also spreads
-   * nodes across these domains. Palette and Cluster API ignore it.
+   * Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With
+   * `managed_by: engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and
+   * Cluster API ignore this field.
    */
   spread_by?: string | null;
   /**
-   * MAAS tags that a machine must have. All listed tags are required, but Palette versions before 4.9.14 send only
-   * the last tag to MAAS. Default: none.
+   * MAAS tags that a machine must have. A machine needs all of the listed tags, but Palette versions before 4.9.14
+   * request only the last tag from MAAS. Default: none.
    */
   tags?: string[];
 }
@@ -1502,7 +1535,7 @@ export type MachineSet = {
  */
 export type MachineStatus = 'new' | 'commissioning' | 'failed_commissioning' | 'missing' | 'ready' | 'reserved' | 'deployed' | 'retired' | 'broken' | 'deploying' | 'allocated' | 'failed_deployment' | 'releasing' | 'failed_releasing' | 'disk_erasing' | 'failed_disk_erasing' | 'rescue_mode' | 'entering_rescue_mode' | 'failed_entering_rescue_mode' | 'exiting_rescue_mode' | 'failed_exiting_rescue_mode' | 'testing' | 'failed_testing' | 'unknown';
 
-/** An operator's override for a node. */
+/** A maintenance state that an operator sets on a node, which limits what the engine does with the node. */
 export type Maintenance = 'none' | 'locked' | 'cordoned';
 
 /** The back end that creates and updates a cluster or gateway. */
@@ -1522,11 +1555,14 @@ export interface Manifests {
 
 /** State of an open circuit breaker, which stops node removals after many nodes fail at once. */
 export interface MassFailure {
-  /** Timestamp of the last observation that was counted, so that none is counted twice. */
+  /** Timestamp of the last observation that was counted in `clear`, so that no observation is counted twice. */
   as_of_ms?: number;
-  /** Number of consecutive observations without the mass failure. The circuit breaker closes at 2. */
+  /**
+   * Number of consecutive observations that no longer show many failed nodes. The engine resumes node removals after
+   * 2 such observations.
+   */
   clear?: number;
-  /** Time at which the circuit breaker opened, in milliseconds since the Unix epoch. */
+  /** Time at which the engine stopped removing nodes because many had failed, in milliseconds since the Unix epoch. */
   since_ms: number;
 }
 
@@ -1536,26 +1572,27 @@ export type MemberKind = 'voter' | 'learner';
 /**
  * State that `decide` carries from one call to the next, such as timers and failure counts.
  *
- * Copy it from each decision into the next `World`. Losing it is safe, but can delay a force delete or a quarantine.
+ * Copy the memory from each decision into the next `World`. Losing the memory is safe, but can delay a force delete or
+ * the quarantine of a failing machine.
  */
 export interface Memory {
-  /** Highest `now_ms` seen so far, which is used to detect clock jumps. */
+  /** Latest time (`now_ms`) that the engine has received. The engine uses this time to detect clock jumps. */
   clock_hwm_ms?: number | null;
-  /** State of each cluster and gateway, keyed by name. */
+  /** State that the engine remembers about each cluster and gateway, keyed by name. */
   clusters?: Record<string, ClusterMemory>;
-  /** State of each machine, keyed by MAAS system ID. */
+  /** State that the engine remembers about each machine, keyed by MAAS system ID. */
   machines?: Record<string, MachineMemory>;
-  /** State of each node, keyed by `cluster/node`. */
+  /** State that the engine remembers about each node, keyed by `cluster/node`. */
   nodes?: Record<string, NodeMemory>;
-  /** State of each pool, keyed by `cluster/pool`. */
+  /** State that the engine remembers about each pool, keyed by `cluster/pool`. */
   pools?: Record<string, PoolMemory>;
-  /** Version of this format. Always 1. */
+  /** Version of the format in which the engine stores its memory. The version is always 1. */
   v?: number;
 }
 
 /** Subnet and IP address ranges of a cluster or gateway. */
 export interface NetSpec {
-  /** Prefix length of the block of `pod_cidr` that each node receives. Use 64 for IPv6. Default: 24. */
+  /** Prefix length of each node's pod IP range, which is allocated from `pod_cidr`. Use 64 for IPv6. Default: 24. */
   node_mask?: number;
   /** CIDR for pod IP addresses. */
   pod_cidr?: string | null;
@@ -1576,20 +1613,23 @@ export interface NetSpec {
 export interface NetworkDocument {
   /** CIDR of the MAAS subnet in which the nodes get their IP addresses, such as `10.10.0.0/24`. */
   machine_subnet?: string | null;
-  /** Prefix length of the block of `pod_cidr` that each node receives. Default: 24 for IPv4, 64 for IPv6. */
+  /**
+   * Prefix length of each node's pod IP range, which is allocated from `pod_cidr`. Default: 24 for IPv4, 64 for
+   * IPv6.
+   */
   node_mask?: number | null;
-  /** CIDR for pod IP addresses. Must not overlap `machine_subnet` or `service_cidr`. */
+  /** CIDR for pod IP addresses. The pod CIDR must not overlap `machine_subnet` or `service_cidr`. */
   pod_cidr?: string | null;
   /**
-   * Set this if pod IP addresses are routed between clusters. An overlap with another cluster's pod CIDR is then an
-   * error instead of a warning. Default: `false`.
+   * Whether pod IP addresses are routed between clusters. If `true`, a pod CIDR that overlaps another cluster's pod
+   * CIDR is an error instead of a warning. Default: `false`.
    */
   routable_pods?: boolean;
   /** CIDR for service IP addresses. For IPv4, the prefix length must be between /12 and /28. */
   service_cidr?: string | null;
   /**
-   * Virtual IP address of the API server, which must be in `machine_subnet`. Only used to validate the address
-   * ranges: MAAS assigns the actual address.
+   * Virtual IP address of the Kubernetes API server. The address must be in `machine_subnet`. palette-maas uses this
+   * field only to check the IP ranges for conflicts, because MAAS assigns the API server's actual address.
    */
   vip?: string | null;
 }
@@ -1716,7 +1756,7 @@ export interface NodeSeen {
 export interface Observed {
   /** Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read. */
   as_of_ms: number;
-  /** Stored record of each cluster and gateway, keyed by name. */
+  /** Reported state and lifecycle timestamps of each cluster and gateway, keyed by name. */
   clusters?: Record<string, ClusterObs>;
   /** State of etcd, keyed by cluster or gateway name. */
   etcd?: Record<string, EtcdView>;
@@ -1737,17 +1777,17 @@ export interface Observed {
   unread?: string[];
 }
 
-/** What to do if a drain exceeds its deadline. */
+/** Action to take if draining a node takes longer than the pool's drain deadline. */
 export type OnDrainDeadline = 'wait' | 'force';
 
-/** What an Expand First update does if no spare machine matches the pool. */
+/** Action to take if an Expand First rolling update finds no free machine for the new node. */
 export type OnNoSpare = 'wait' | 'fallback_contract' | 'refuse';
 
 /** Settings for patching the operating system of the nodes. */
 export interface OsPatching {
-  /** Apply patches once, when a node first boots. Default: `false`. */
+  /** Apply OS patches once, when a node first boots. Default: `false`. */
   patch_on_boot?: boolean;
-  /** Reboot a node if its patches require a reboot. Default: `false`. */
+  /** Reboot a node if an OS patch requires a reboot. Default: `false`. */
   reboot_if_required?: boolean;
   /** Cron schedule for applying security patches. Default: no scheduled patching. */
   schedule?: Schedule | null;
@@ -1755,11 +1795,11 @@ export interface OsPatching {
 
 /** The cluster, pool and node that a machine is allocated to. */
 export interface Owner {
-  /** Name of the cluster or gateway. */
+  /** Name of the cluster or gateway that uses the machine. */
   cluster: string;
-  /** Name of the node, if known. */
+  /** Name of the node that runs on the machine, if known. */
   node?: string | null;
-  /** Name of the pool, if known. */
+  /** Name of the pool that uses the machine, if known. */
   pool?: string | null;
 }
 
@@ -1774,25 +1814,31 @@ export interface PackOverride {
   name: string;
   /** Version tag of the pack. Default: the version in the cluster profile. */
   tag?: string | null;
-  /** Replacement contents of the pack's `values.yaml`, as a string. */
+  /** YAML text that replaces the pack's `values.yaml`. */
   values: string;
 }
 
 /** URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`. */
 export interface PaletteAccess {
-  /** Where to read the Palette API key from. Required unless you set `user` and `password`. */
+  /** Source of the Palette API key. The API key is required unless you set `user` and `password`. */
   api_key?: SecretSource | null;
-  /** Path to the certificate of the private CA that signed Palette's TLS certificate. Not needed for a public CA. */
+  /**
+   * Path to the certificate of the private CA that signed Palette's TLS certificate. Omit this field if a public CA
+   * signed Palette's certificate.
+   */
   ca_certificate?: string | null;
   /** Skip verification of Palette's TLS certificate. Default: `false`. */
   insecure?: boolean;
-  /** Palette organization to log in to, if the user belongs to more than one. */
+  /** Palette organization to log in to, if the user belongs to several organizations. */
   organization?: string | null;
-  /** Where to read the password of `user` from. */
+  /** Source of the password for the account in `user`. */
   password?: SecretSource | null;
   /** URL of the Palette console, such as `https://console.spectrocloud.com`. */
   url: string;
-  /** Email address of a Palette user to log in as, instead of using `api_key`. Requires `password`. */
+  /**
+   * Email address of a Palette user to log in as, instead of using `api_key`. If you set `user`, also set
+   * `password`.
+   */
   user?: string | null;
 }
 
@@ -1802,7 +1848,7 @@ export interface PcgObs {
   healthy?: boolean;
   /** Number of gateway nodes. */
   size?: number;
-  /** State that Palette reports, such as `running`. */
+  /** State that Palette reports for the gateway, such as `running`. */
   state?: string | null;
   /** Version of the gateway. A value that cannot be parsed is treated as absent. */
   version?: Version | null;
@@ -1812,7 +1858,7 @@ export interface PcgObs {
 export interface PcgSpec {
   /** Time at which the gateway's deletion was requested, in milliseconds since the Unix epoch. */
   delete_requested_ms?: number | null;
-  /** Name of the gateway. Must be unique among clusters and gateways. */
+  /** Name of the gateway. The name must be unique among clusters and gateways. */
   id: string;
   /** Back end that manages the gateway. Default: `engine`. */
   managed_by?: ManagedBy;
@@ -1920,11 +1966,11 @@ export interface Policy {
   /** Maximum age of an observation that the engine acts on, in seconds. Default: 600. */
   observation_max_age_s?: number;
   /**
-   * Quarantine period after a machine's first failure, in seconds. It doubles with each further failure.
-   * Default: 1800.
+   * Time for which the engine avoids allocating a machine after its first failure, in seconds. The time doubles with
+   * each further failure. Default: 1800.
    */
   quarantine_base_s?: number;
-  /** Maximum quarantine period, in seconds. Default: 86400. */
+  /** Maximum time for which the engine avoids allocating a machine that failed, in seconds. Default: 86400. */
   quarantine_max_s?: number;
   /** Delay cluster creations and deletions while their gateway is being resized. Default: `true`. */
   queue_while_resizing?: boolean;
@@ -1953,7 +1999,7 @@ export interface PoolCapacity {
   fitting: number;
   /** Number of additional machines that the pool needs to reach its size. */
   need: number;
-  /** Name of the pool. */
+  /** Name of the node pool whose capacity is reported. */
   pool: string;
   /** Number of matching machines that are quarantined after a recent failure. */
   quarantined: number;
@@ -1964,17 +2010,20 @@ export interface PoolCapacity {
    * pool allocates them.
    */
   spare: number;
-  /** The `fitting` count for each availability zone. */
+  /** Number of free machines that meet the pool's constraints, keyed by availability zone. */
   zones: Record<string, number>;
 }
 
 /** State that the engine remembers about a pool. */
 export interface PoolMemory {
-  /** Time at which a drain was last cancelled. Planned drains then wait for the policy's `cancel_hold_s`. */
+  /**
+   * Time at which a drain in the pool was last cancelled. The next planned drain waits for the policy's
+   * `cancel_hold_s` seconds after this time.
+   */
   last_cancel_ms?: number | null;
   /** Highest number used so far in a node name (`{pool}-{k}`). */
   last_k?: number;
-  /** Size at which the pool was last complete. Scaling down lowers it. */
+  /** Size of the pool when it last had all of its nodes. Scaling the pool down lowers this number. */
   reached?: number | null;
   /** State of the rolling update in progress, if any. */
   rollout?: RolloutMemory | null;
@@ -1992,11 +2041,11 @@ export type PoolRole = 'control_plane' | 'worker';
 export interface PoolSpec {
   /** Allow workloads to be scheduled on the nodes. Control-plane pools only. Default: `false`. */
   allow_workloads?: boolean;
-  /** The Kubernetes version of `approved_revision`. */
+  /** The Kubernetes version of the pool's last approved configuration (`approved_revision`). */
   approved_k8s_version?: Version | null;
   /** The last approved revision. It remains the target while a repave is pending or reverted. */
   approved_revision?: string | null;
-  /** Required CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture. */
+  /** CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any architecture. */
   arch?: string | null;
   /** MAAS availability zones to spread the nodes across. Default: any zone. */
   azs?: string[];
@@ -2013,7 +2062,7 @@ export interface PoolSpec {
   id: string;
   /** Hash of the desired labels and taints. A change is applied to running nodes without replacing them. */
   inplace_revision?: string | null;
-  /** The Kubernetes version of `revision`. */
+  /** The Kubernetes version of the pool's desired configuration (`revision`). */
   k8s_version?: Version | null;
   /**
    * Kubernetes labels for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
@@ -2038,13 +2087,13 @@ export interface PoolSpec {
   min_mem_mib?: number;
   /** Minimum time between two node replacements, in seconds. Worker pools only. Default: 0. */
   node_repave_interval_s?: number;
-  /** What to do if a drain exceeds `drain_deadline_s`. Default: `wait`. */
+  /** Action to take if draining a node takes longer than `drain_deadline_s`. Default: `wait`. */
   on_drain_deadline?: OnDrainDeadline;
-  /** What an Expand First update does if no spare machine matches. Default: `wait`. */
+  /** Action to take if an Expand First rolling update finds no free machine for the new node. Default: `wait`. */
   on_no_spare?: OnNoSpare;
   /** Allocate only machines whose `reservation` has this value. If absent, allocate only unreserved machines. */
   reservation?: string | null;
-  /** MAAS resource pool to allocate from. An empty string allows any resource pool. */
+  /** MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. */
   resource_pool: string;
   /** Time of the last resume request for this pool, in milliseconds since the Unix epoch. */
   resumed_ms?: number | null;
@@ -2055,7 +2104,7 @@ export interface PoolSpec {
   revision: string;
   /** Whether this is the control-plane pool or a worker pool. */
   role: PoolRole;
-  /** Desired number of nodes. */
+  /** Desired number of nodes in the pool. */
   size: number;
   /** Do not replace outdated nodes. Worker pools only. Default: `false`. */
   skip_update?: boolean;
@@ -2068,7 +2117,7 @@ export interface PoolSpec {
   strategy?: Strategy;
   /** ID of the subnet for the pool's nodes. Default: the cluster's subnet. */
   subnet?: string | null;
-  /** MAAS tags that a machine must have. All listed tags are required. */
+  /** MAAS tags that a machine must have. A machine needs all of the listed tags. */
   tags?: string[];
   /**
    * Kubernetes taints for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
@@ -2092,7 +2141,7 @@ export interface PoolStatus {
   progress: Progress;
   /** State of the pool's rolling update. */
   rollout: Rollout;
-  /** Desired number of nodes. */
+  /** Desired number of nodes in the pool. */
   size: number;
   /** Number of joined nodes that have the target revision and are in an allowed zone. */
   up_to_date: number;
@@ -2107,29 +2156,29 @@ export interface PoolStatus {
  */
 export interface PoolsDocument {
   /**
-   * Kubernetes cluster in which the machines are worker nodes. If set, each node is drained before its machine is
-   * released or redeployed. Your `user_data` must join the machines to the cluster.
+   * Kubernetes cluster in which the machines are worker nodes. If you set `kubernetes`, each node is drained before
+   * its machine is released or redeployed. Your `user_data` must join the machines to the cluster.
    */
   kubernetes?: KubernetesWorkers | null;
   /**
-   * Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a value that your
-   * network and image servers can handle. Default: 10.
+   * Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a number of simultaneous
+   * deployments that your network and image servers can handle. Default: 10.
    */
   max_concurrent_deploys?: number;
   /**
-   * Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
-   * fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
-   * Default: no limit.
+   * Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
+   * `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
+   * (rounded down). Default: no limit.
    */
   max_lost?: Pct | null;
   /**
-   * Name of this set of pools: 1 to 63 lowercase letters, digits and dashes. It is recorded on each machine in MAAS
-   * to mark ownership.
+   * Name of this set of machine pools: 1 to 63 lowercase letters, digits and dashes. palette-maas records the name
+   * on each machine in MAAS, to identify the machines that belong to the document.
    */
   name: string;
   /** The machine pools to manage. */
   pools: MachinePool[];
-  /** Version of the document format. Must be 1. Default: 1. */
+  /** Version of the document format, which must be 1. Default: 1. */
   schema_version?: number;
 }
 
@@ -2182,7 +2231,7 @@ export interface Preflight {
   toString(): string;
 }
 
-/** Options for `preview`. */
+/** Options for `preview`, which plans a change without applying it. */
 export interface PreviewOptions {
   /** Also simulate the opposite rolling update strategy, and the effect of one more spare machine. Default: `true`. */
   alternatives?: boolean;
@@ -2232,18 +2281,18 @@ export interface Progress {
 export interface Proxy {
   /** Path to the certificate of the CA that signed the proxy's TLS certificate. */
   ca_certificate?: string | null;
-  /** Proxy URL for `http://` requests. Put credentials in `user` and `password`, not in the URL. */
+  /** Proxy URL for `http://` requests. Put the proxy's credentials in `user` and `password`, not in the URL. */
   http_proxy: string;
-  /** Proxy URL for `https://` requests. Put credentials in `user` and `password`, not in the URL. */
+  /** Proxy URL for `https://` requests. Put the proxy's credentials in `user` and `password`, not in the URL. */
   https_proxy: string;
   /**
-   * Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. Must include the MAAS host, the machines'
-   * domain and subnet, and the pod and service CIDRs.
+   * Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. The list must include the MAAS host, the
+   * machines' domain and subnet, and the pod and service CIDRs.
    */
   no_proxy?: string[];
-  /** Where to read the password of `user` from. */
+  /** Source of the password for the account in `user`. */
   password?: SecretSource | null;
-  /** Username, if the proxy requires authentication. Requires `password`. */
+  /** Username for a proxy that requires authentication. If you set `user`, also set `password`. */
   user?: string | null;
 }
 
@@ -2252,16 +2301,19 @@ export type Purpose = 'apply' | 'delete' | 'service';
 
 /** Readiness check for the deployed machines of a pool. */
 export interface ReadyCheck {
-  /** TCP port that must accept connections on one of the machine's IP addresses. Default: no port check. */
+  /**
+   * TCP port that must accept connections, on any of a machine's IP addresses, before the machine counts as ready.
+   * Default: no port check.
+   */
   port?: number | null;
   /**
-   * Replace an in-use machine after it has been unready for this many seconds. With `same_machine`, the machine is
-   * redeployed instead. Default: never.
+   * Replace an in-use machine after it has failed the readiness check for this many seconds. With `same_machine`,
+   * the failing machine is redeployed instead of replaced. Default: never.
    */
   replace_after_s?: number | null;
   /**
-   * Time that a new machine has to become ready after deployment, in seconds. A machine that takes longer is
-   * released, and another machine is tried. Default: 900.
+   * Time that a new machine has to become ready after deployment, in seconds. A machine that is not ready in time is
+   * released, and another machine is deployed instead. Default: 900.
    */
   within_s?: number;
 }
@@ -2276,7 +2328,7 @@ export interface Rebuild {
   replaced: boolean;
 }
 
-/** The timestamp that a `Record` action stores. */
+/** Identifies which timestamp a `Record` action stores. */
 export type RecordField = 'joined_ms' | 'provisioned_ms' | 'update_started_ms' | 'requested_ms';
 
 /** Error that explains why the engine rejected a request or could not parse its input. */
@@ -2285,9 +2337,9 @@ export interface Refusal {
   args: Record<string, unknown>;
   /** Stable code that identifies the problem, such as `E_CAPACITY`. */
   code: Code;
-  /** Suggested fix. May be empty. */
+  /** Suggested fix for the problem. May be empty. */
   hint: string;
-  /** Human-readable description of the problem. */
+  /** Human-readable reason why the request was rejected. */
   message: string;
   /** Time after which the same request may succeed, in milliseconds. Absent if no such time is known. */
   retry_after_ms?: number | null;
@@ -2313,30 +2365,35 @@ export interface ReleasedPools {
  */
 export interface Repair {
   /**
-   * Suspend repairs while more than this number or percentage of the pool's machines are unreachable, because a
-   * network failure is then more likely. The limit is never less than one machine. Default: `40%`.
+   * Suspend repairs while more than this number or percentage of the pool's machines are unreachable. Many
+   * unreachable machines suggest a network failure, which repairing the machines would not fix. The limit is never
+   * less than one machine. Default: `40%`.
    */
   max_unhealthy?: Pct;
   /** Power-cycle a machine after it has been unreachable for this many seconds. Default: skip this step. */
   power_cycle_after_s?: number | null;
   /**
-   * Node label (`key=value`) that requests a replacement machine. An empty string disables such requests.
-   * Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
+   * Kubernetes label (`key=value`) that you set on a node to have its machine replaced. An empty string disables
+   * replacement by label. Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
    */
   replace_label?: string;
   /** Shut down and restart a machine after it has been unreachable for this many seconds. Default: skip this step. */
   restart_after_s?: number | null;
   /**
-   * Node label (`key=value`) that requests a restart. The label is removed after the restart. An empty string
-   * disables such requests. Default: `nke.nvidia.com/reboot=requested-by-nvsentinel`.
+   * Kubernetes label (`key=value`) that you set on a node to have its machine restarted. palette-maas removes the
+   * label after the restart. An empty string disables restarts by label. Default:
+   * `nke.nvidia.com/reboot=requested-by-nvsentinel`.
    */
   restart_label?: string;
   /**
-   * Run `tests` on a machine after it has been unreachable for this many seconds. A machine that fails is not
-   * started again. Default: skip this step.
+   * Run the scripts in `repair.tests` on a machine after it has been unreachable for this many seconds. A machine
+   * that fails a test is not started again. Default: skip this step.
    */
   test_after_s?: number | null;
-  /** Names or tags of the MAAS testing scripts to run after `test_after_s`. Requires a MAAS admin API key. */
+  /**
+   * Names or tags of the MAAS testing scripts to run on a machine that has been unreachable for `test_after_s`
+   * seconds. Running the tests requires a MAAS admin API key.
+   */
   tests?: string[];
 }
 
@@ -2447,7 +2504,7 @@ export type Request = {
   /** Name of the gateway to resize. */
   id: string;
   kind: 'resize_pcg';
-  /** New number of nodes. */
+  /** New number of gateway nodes. */
   size: number;
 } | {
   /** Name of the gateway to upgrade. */
@@ -2502,9 +2559,9 @@ export interface RolloutMemory {
   failures?: number;
   /** Time at which the rolling update was suspended, in milliseconds since the Unix epoch. */
   frozen_ms?: number | null;
-  /** Time of the most recent progress, such as a node becoming active or being removed. */
+  /** Time of the rolling update's most recent progress, such as a node becoming active or being removed. */
   last_progress_ms: number;
-  /** Target revision of the rolling update. */
+  /** Revision (configuration hash) that the rolling update deploys. */
   revision: string;
   /** Time at which the rolling update began, in milliseconds since the Unix epoch. */
   started_ms: number;
@@ -2592,7 +2649,7 @@ export type State = 'pending' | 'provisioning' | 'running' | 'updating' | 'abort
 
 /** Status of one cluster or gateway. */
 export interface Status {
-  /** Active conditions, such as `Degraded` or `CapacityShort`. */
+  /** Active status conditions of the cluster or gateway, such as `Degraded` or `CapacityShort`. */
   conditions: Condition[];
   /** Time of the most recent progress, such as a node joining, in milliseconds since the Unix epoch. */
   last_progress_ms?: number | null;
@@ -2602,7 +2659,7 @@ export interface Status {
   progress: Progress;
   /** Position in the queue of clusters that are waiting to be provisioned, starting at 1. */
   queue_position?: number | null;
-  /** Lifecycle state, such as `running` or `updating`. */
+  /** Lifecycle state of the cluster or gateway, such as `running` or `updating`. */
   state: State;
 }
 
@@ -2620,9 +2677,9 @@ export interface Step {
 export interface StepTime {
   /** Time after which the step counts as failed, in seconds. */
   deadline_s: number;
-  /** Median duration, in seconds. */
+  /** Median duration of the step, in seconds. */
   p50_s: number;
-  /** 90th-percentile duration, in seconds. */
+  /** 90th-percentile duration of the step, in seconds. */
   p90_s: number;
 }
 
@@ -2630,11 +2687,14 @@ export interface StepTime {
 export type Strategy = 'expand_first' | 'contract_first' | {
   custom: {
     /**
-     * Maximum number of nodes above the pool's size during an update. Accepts a number or a percentage (rounded
-     * up).
+     * Maximum number of extra nodes, beyond the pool's size, during a rolling update. The limit is a number, or a
+     * percentage of the pool's size (rounded up).
      */
     max_surge: Pct;
-    /** Maximum number of unavailable nodes during an update. Accepts a number or a percentage (rounded down). */
+    /**
+     * Maximum number of unavailable nodes during a rolling update. The limit is a number, or a percentage of the
+     * pool's size (rounded down).
+     */
     max_unavailable: Pct;
   };
 };
@@ -2711,7 +2771,10 @@ export type Tri = true | false | 'unknown';
 
 /** An event or operator action that would end a wait. */
 export interface Unblock {
-  /** Details, such as the node name, the expected time (`at_ms`, `eta_ms`) or the operator's task (`do`). */
+  /**
+   * Details of what the engine is waiting for, such as the node name, the expected time (`at_ms`, `eta_ms`) or the
+   * operator's task (`do`).
+   */
   args: Record<string, unknown>;
   /** What the engine is waiting for, such as a machine or an approval. */
   kind: UnblockKind;
@@ -2765,16 +2828,18 @@ export type Version = string;
 
 /** One entry of `workers` in a cluster document: a pool of identically configured worker nodes. */
 export interface WorkerPoolDocument {
-  /** Time allowed for draining a node, in seconds. Palette ignores it. Default: 900. */
+  /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
   drain_deadline_s?: number;
   /**
-   * How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
-   * Palette and Cluster API, the MAAS settings apply. Default: `none`.
+   * How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
+   * `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+   * `none`.
    */
   erase?: Erase;
   /**
-   * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
-   * 16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+   * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
+   * API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
+   * series. Default: `false`.
    */
   in_memory?: boolean;
   /** Kubernetes labels to set on the pool's nodes. Default: none. */
@@ -2782,42 +2847,50 @@ export interface WorkerPoolDocument {
   /** Constraints for allocating the pool's MAAS machines. */
   machines: MachineRequirements;
   /**
-   * Maximum number of nodes that are replaced at the same time. Palette uses only `rolling_update` for this.
-   * Default: 1.
+   * Maximum number of nodes that are replaced at the same time. Palette takes its limit from `rolling_update`
+   * instead of this field. Default: 1.
    */
   max_parallel?: number;
-  /** Maximum number of nodes for autoscaling. Requires `min_size`, and an autoscaler that runs in the cluster. */
+  /**
+   * Maximum number of nodes for autoscaling. Autoscaling also requires `min_size`, and a cluster autoscaler that
+   * runs in the cluster.
+   */
   max_size?: number | null;
   /**
    * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-   * API, 0 disables replacement. Palette ignores it. Default: `40%`.
+   * API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field. Default: `40%`.
    */
   max_unhealthy?: Pct;
-  /** Minimum number of nodes for autoscaling. Requires `max_size`. */
+  /** Minimum number of nodes for autoscaling. If you set this field, also set `max_size`. */
   min_size?: number | null;
   /**
-   * Name of the pool, which must be unique in the cluster. The engine names its nodes `{name}-1`, `{name}-2` and so
-   * on.
+   * Name of the pool, which must be unique in the cluster. With `managed_by: engine`, the pool's nodes are named
+   * `{name}-1`, `{name}-2` and so on.
    */
   name: string;
   /** Minimum time between two node replacements, in seconds. Default: 0. */
   node_repave_interval_s?: number;
   /**
-   * What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
-   * PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+   * Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+   * node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
    */
   on_drain_deadline?: OnDrainDeadline;
   /**
-   * What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
-   * and Cluster API always wait once the update has started. Default: `wait`.
+   * Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
+   * `fallback_contract` or `refuse`. After an update has started, Palette and Cluster API always wait for a free
+   * machine. Default: `wait`.
    */
   on_no_spare?: OnNoSpare;
   /**
-   * Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
-   * with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
+   * Run the nodes as virtual machines that MAAS creates on its VM hosts. For virtual nodes, the minimums in
+   * `machines` set the size of each VM, and the disk defaults to 60 GB. The resource pool, zones and tags in
+   * `machines` select the VM hosts. Default: `false`.
    */
   on_vm_hosts?: boolean;
-  /** Hostnames of the nodes to remove first when the pool is scaled down. By default, the back end chooses the nodes. */
+  /**
+   * Hostnames of the nodes to remove first when the pool is scaled down. By default, Palette or Cluster API chooses
+   * which nodes to remove.
+   */
   remove_first?: string[];
   /**
    * Strategy for replacing outdated nodes: `expand_first`, `contract_first`, or `custom` with `max_surge` and
@@ -2825,13 +2898,13 @@ export interface WorkerPoolDocument {
    */
   rolling_update?: Strategy;
   /**
-   * Number of nodes. If `min_size` and `max_size` are set, this is only the initial size, and the cluster autoscaler
-   * changes it afterwards.
+   * Number of nodes in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and the
+   * cluster autoscaler resizes the pool afterwards.
    */
   size: number;
   /**
-   * Do not replace the pool's outdated nodes. With Palette, the nodes keep their versions until you set this back to
-   * `false`, and are replaced then. Default: `false`.
+   * Do not replace the pool's outdated nodes. With Palette, the pool's nodes keep their current versions while this
+   * field is `true`, and are replaced when you set it to `false`. Default: `false`.
    */
   skip_update?: boolean;
   /** Kubernetes taints to set on the pool's nodes. Default: none. */
@@ -2847,13 +2920,13 @@ export interface WorkerPoolDocument {
 export interface World {
   /** Desired state of all clusters and gateways. */
   desired?: Desired;
-  /** The `memory` of the previous decision. Losing it is safe. */
+  /** The `memory` from the engine's previous decision, which holds timers and failure counts. You can safely omit it. */
   memory?: Memory;
   /** The caller's current time, in milliseconds since the Unix epoch. */
   now_ms: number;
   /** Observed state of MAAS, Kubernetes and etcd. */
   observed?: Observed;
-  /** Limits, timeouts and step durations. */
+  /** Limits, timeouts and step durations that the engine uses for its decisions. */
   policy?: Policy;
 }
 

@@ -36,7 +36,7 @@ export interface Bcache {
   backing_device: BlockDevice | Partition | null;
   /** The size of the bcache, in bytes. */
   size: number;
-  /** The size as human-readable text. */
+  /** The size of the bcache, as human-readable text. */
   human_size: string;
   /** The virtual block device that the bcache provides. */
   virtual_device: BlockDevice | null;

@@ -29,7 +29,7 @@ export interface BlockDevice {
   kind: BlockDeviceType;
   /** The UUID of the block device. Only virtual devices have one. */
   uuid: string | null;
-  /** The device path under `/dev`. */
+  /** The path of the block device under `/dev`. */
   path: string;
   /** A persistent device path, such as one under `/dev/disk/by-id`. */
   id_path: string | null;
@@ -41,11 +41,11 @@ export interface BlockDevice {
   firmware_version: string | null;
   /** The size of the block device, in bytes. */
   size: number;
-  /** The block size, in bytes. */
+  /** The disk's block size, in bytes. */
   block_size: number;
-  /** The unused space, in bytes. */
+  /** The unused space on the block device, in bytes. */
   available_size: number;
-  /** The used space, in bytes. */
+  /** The used space on the block device, in bytes. */
   used_size: number;
   /** A human-readable summary of what the block device is used for. */
   used_for: string;
@@ -98,7 +98,7 @@ export interface UpdateBlockDevice {
   id_path?: string | undefined;
   /** The size of the block device, in bytes. */
   size?: number | undefined;
-  /** The block size, in bytes. */
+  /** The disk's block size, in bytes. */
   block_size?: number | undefined;
   /** The index of the NUMA node that the block device is attached to. */
   numa_node?: number | undefined;

@@ -9,16 +9,16 @@ import type { UploadOptions } from './upload.js';
  * A newer server may return other values.
  */
 export const BootResourceType = {
-  /** Synced from a boot source. */
+  /** MAAS synced the image from a boot source. */
   Synced: 'Synced',
-  /** Uploaded by a user. */
+  /** A user uploaded the image. */
   Uploaded: 'Uploaded',
 } as const;
 export type BootResourceType = (typeof BootResourceType)[keyof typeof BootResourceType];
 
 /** A boot resource: an OS image that MAAS can deploy. */
 export interface BootResource {
-  /** The ID of the image. */
+  /** The ID of the boot image. */
   id: number;
   /** Whether the image was synced from a boot source or uploaded. */
   kind: BootResourceType;
@@ -51,7 +51,7 @@ export interface BootResource {
 
 /** A file that is part of a boot image. */
 export interface BootResourceFile {
-  /** The file name. */
+  /** The name of this file of the boot image. */
   filename: string;
   /** The file type, such as `squashfs`, `boot-kernel` or `root-tgz`. */
   filetype: string;
@@ -69,7 +69,7 @@ export interface BootResourceFile {
   upload_uri: string | null;
 }
 
-/** A filter for listing images. */
+/** A filter for listing boot images. */
 export interface BootResourceFilter {
   /** Only images of this type: `synced` or `uploaded`. */
   kind?: string;

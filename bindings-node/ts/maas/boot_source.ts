@@ -30,7 +30,7 @@ export interface BootSource {
 
 /** A selection of images that MAAS imports from a boot source. */
 export interface BootSourceSelection {
-  /** The ID of the selection. */
+  /** The ID of the image selection. */
   id: number;
   /** The ID of the boot source. */
   boot_source_id: number;
@@ -122,7 +122,7 @@ export class BootSourceSelections extends Calls {
   }
 
   /**
-   * Gets a selection. Requires an administrator.
+   * Gets an image selection of the boot source. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source selection.
    */
@@ -140,7 +140,7 @@ export class BootSourceSelections extends Calls {
   }
 
   /**
-   * Updates a selection. Requires an administrator.
+   * Updates an image selection of the boot source. Requires an administrator.
    *
    * @throws `NOT_FOUND` if there is no such boot source selection.
    */
@@ -184,7 +184,7 @@ export class BootSources extends Calls {
   }
 
   /**
-   * Adds a source. Requires an administrator.
+   * Adds a boot source from which MAAS imports images. Requires an administrator.
    *
    * @throws The errors that any API call can return.
    */

@@ -50,7 +50,7 @@ export class CacheSets extends Calls {
   }
 
   /**
-   * Gets a cache set.
+   * Gets a bcache cache set.
    *
    * @throws `NOT_FOUND` if there is no such cache set.
    */

@@ -42,7 +42,7 @@ export interface InterfaceConstraint {
   mode?: LinkMode | undefined;
   /** A tag that the interface must have. */
   tag?: string | undefined;
-  /** Minimum link speed, in Mbit/s. */
+  /** Minimum link speed of the interface, in Mbit/s. */
   min_link_speed?: number | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

@@ -10,11 +10,11 @@ import type { Zone } from './zone.js';
 
 /** A rack or region controller: a node that runs MAAS services. */
 export interface Controller {
-  /** The system ID: a permanent six-character identifier. */
+  /** The controller's system ID, a permanent six-character identifier. */
   system_id: string;
-  /** The hostname, without the domain. */
+  /** The controller's hostname, without the domain. */
   hostname: string;
-  /** The fully qualified domain name. */
+  /** The controller's fully qualified domain name. */
   fqdn: string;
   /** A description of the controller. */
   description: string;
@@ -34,13 +34,13 @@ export interface Controller {
   zone: Zone | null;
   /** The tags of the controller. */
   tag_names: string[];
-  /** The architecture, such as `amd64/generic`. */
+  /** The controller's CPU architecture, such as `amd64/generic`. */
   architecture: string | null;
-  /** The number of CPU cores. */
+  /** The number of CPU cores in the controller. */
   cpu_count: number;
   /** The CPU speed, in MHz, or 0 if unknown. */
   cpu_speed: number;
-  /** The amount of memory, in MiB. */
+  /** The controller's memory, in MiB. */
   memory: number;
   /** The swap size, in bytes. `null` means the default size. */
   swap_size: number | null;
@@ -64,39 +64,39 @@ export interface Controller {
   current_testing_result_id: number | null;
   /** The status of the commissioning scripts. */
   commissioning_status: ScriptStatus;
-  /** The display name of `commissioning_status`. */
+  /** The display name of the status of the commissioning scripts (`commissioning_status`). */
   commissioning_status_name: string;
-  /** The overall status of the hardware tests. */
+  /** The overall status of the controller's hardware tests. */
   testing_status: ScriptStatus;
-  /** The display name of `testing_status`. */
+  /** The display name of the status of the hardware tests (`testing_status`). */
   testing_status_name: string;
   /** The status of the CPU tests. */
   cpu_test_status: ScriptStatus;
-  /** The display name of `cpu_test_status`. */
+  /** The display name of the status of the CPU tests (`cpu_test_status`). */
   cpu_test_status_name: string;
   /** The status of the memory tests. */
   memory_test_status: ScriptStatus;
-  /** The display name of `memory_test_status`. */
+  /** The display name of the status of the memory tests (`memory_test_status`). */
   memory_test_status_name: string;
   /** The status of the network tests. */
   network_test_status: ScriptStatus;
-  /** The display name of `network_test_status`. */
+  /** The display name of the status of the network tests (`network_test_status`). */
   network_test_status_name: string;
   /** The status of the storage tests. */
   storage_test_status: ScriptStatus;
-  /** The display name of `storage_test_status`. */
+  /** The display name of the status of the storage tests (`storage_test_status`). */
   storage_test_status_name: string;
   /** The status of the network interface tests. */
   interface_test_status: ScriptStatus;
-  /** The display name of `interface_test_status`. */
+  /** The display name of the status of the interface tests (`interface_test_status`). */
   interface_test_status_name: string;
   /** The status of the tests that are in no other category. */
   other_test_status: ScriptStatus;
-  /** The display name of `other_test_status`. */
+  /** The display name of the status of tests in no other category (`other_test_status`). */
   other_test_status_name: string;
   /** The node type: 2 for a rack controller, 3 for a region controller, 4 for both. */
   node_type: number;
-  /** The display name of `node_type`. */
+  /** The display name of the node type (`node_type`). */
   node_type_name: string;
   /** The API path of the controller. */
   resource_uri: string;

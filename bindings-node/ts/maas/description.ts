@@ -14,7 +14,7 @@ import type { Zone } from './zone.js';
 export interface Applied {
   /** The system ID of the machine. */
   system_id: string;
-  /** The hostname of the machine. */
+  /** The hostname of the machine that the description was applied to. */
   hostname: string;
   /** The steps that were run, in order. Empty if the machine was up to date. */
   steps: string[];
@@ -44,11 +44,11 @@ export interface BcacheDescription {
 export interface BondDescription {
   /** The name of the bond, such as `bond0`. */
   name: string;
-  /** The names of the member interfaces. */
+  /** The names of the interfaces to bond. */
   parents?: Many<string> | undefined;
-  /** The bonding mode. */
+  /** The Linux bonding mode of the bond. */
   mode?: BondMode | undefined;
-  /** The MTU, in bytes. */
+  /** The bond's MTU, in bytes. */
   mtu?: number | undefined;
   /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
@@ -64,7 +64,7 @@ export interface BridgeDescription {
   parent: string;
   /** The bridge type: a standard Linux bridge or Open vSwitch. */
   kind?: BridgeType | undefined;
-  /** The MTU, in bytes. */
+  /** The bridge's MTU, in bytes. */
   mtu?: number | undefined;
   /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
@@ -109,7 +109,7 @@ export interface DiskDescription {
    * way.
    */
   identity?: string | undefined;
-  /** Matches a disk of this model. */
+  /** Selects a disk of this model. */
   model?: string | undefined;
   /** Matches the disk with this serial number. Exactly one disk must have it. */
   serial?: string | undefined;
@@ -124,7 +124,7 @@ export interface DiskDescription {
   max_size?: number | undefined;
   /** Tags that the disk must have, such as `ssd`. All must match. */
   tags?: Many<string> | undefined;
-  /** Whether this is the boot disk. */
+  /** Whether the disk is the machine's boot disk. */
   boot?: boolean | undefined;
   /**
    * The disk's partitions, in order from the first. Additional existing partitions are kept. If they cannot be kept,
@@ -146,7 +146,7 @@ export interface FilesystemDescription {
   fstype: string;
   /** The filesystem label. */
   label?: string | undefined;
-  /** The mount point. */
+  /** The path at which to mount the filesystem. */
   mount_point?: string | undefined;
   /** The mount options, as in `/etc/fstab`. */
   mount_options?: string | undefined;
@@ -163,13 +163,13 @@ export interface FilesystemDescription {
 export interface InterfaceDescription {
   /** The name that other entries in the description use to refer to this interface. */
   name: string;
-  /** Matches the interface with this MAC address. */
+  /** Selects the interface that has this MAC address. */
   mac_address?: string | undefined;
-  /** Minimum link speed, in Mbit/s. */
+  /** Minimum link speed of the interface, in Mbit/s. */
   min_link_speed?: number | undefined;
   /** The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet. */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** The MTU, in bytes. */
+  /** The interface's MTU, in bytes. */
   mtu?: number | undefined;
   /**
    * The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
@@ -182,11 +182,11 @@ export interface InterfaceDescription {
 
 /** The desired IP configuration of an interface on one subnet. */
 export interface LinkDescription {
-  /** How the IP address is assigned. */
+  /** How the interface is assigned an IP address on the subnet. */
   mode: LinkMode;
-  /** The ID, CIDR or name of the subnet. */
+  /** The ID, CIDR or name of the subnet to link the interface to. */
   subnet?: string | Pick<Subnet, 'id'> | undefined;
-  /** The IP address, for a static link. */
+  /** The IP address to assign, if the link's mode is static. */
   ip_address?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -199,7 +199,7 @@ export interface LinkDescription {
  * something, use `remove`, `remove_tags` or `only`.
  */
 export interface MachineDescription {
-  /** The hostname, without the domain. */
+  /** The machine's hostname, without the domain. */
   hostname?: string | undefined;
   /** The name of the DNS domain. */
   domain?: string | Pick<Domain, 'name'> | undefined;
@@ -234,7 +234,7 @@ export interface MachineDescription {
   volume_groups?: Many<VolumeGroupDescription> | undefined;
   /** The bcache devices to configure. */
   bcaches?: Many<BcacheDescription> | undefined;
-  /** The physical network interfaces. */
+  /** The machine's physical network interfaces. */
   interfaces?: Many<InterfaceDescription> | undefined;
   /** The network bonds to configure. */
   bonds?: Many<BondDescription> | undefined;
@@ -275,7 +275,7 @@ export interface PartitionDescription {
 export interface Planned {
   /** The system ID of the machine. */
   system_id: string;
-  /** The hostname of the machine. */
+  /** The hostname of the machine that the plan is for. */
   hostname: string;
   /** The differences from the description. Empty if the machine is up to date. */
   differences: Difference[];
@@ -289,7 +289,7 @@ export interface Planned {
 export interface RaidDescription {
   /** The name of the RAID, such as `md0`. */
   name: string;
-  /** The RAID level. */
+  /** The RAID level of the array. */
   level: RaidLevel;
   /** The names of the member disks and partitions. */
   devices?: Many<string> | undefined;
@@ -307,7 +307,7 @@ export interface VlanDescription {
   parent: string;
   /** The VLAN, as a VID or a MAAS VLAN ID. */
   vlan: number | Pick<Vlan, 'id'>;
-  /** The MTU, in bytes. */
+  /** The VLAN interface's MTU, in bytes. */
   mtu?: number | undefined;
   /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;

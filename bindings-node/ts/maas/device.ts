@@ -25,9 +25,9 @@ export interface CreateDevice {
 export interface Device {
   /** The system ID: a permanent six-character identifier. */
   system_id: string;
-  /** The hostname, without the domain. */
+  /** The device's hostname, without the domain. */
   hostname: string;
-  /** The fully qualified domain name. */
+  /** The device's fully qualified domain name. */
   fqdn: string;
   /** A description of the device. */
   description: string;
@@ -37,7 +37,7 @@ export interface Device {
   owner: string | null;
   /** The older name for `workload_annotations`. Has the same content. */
   owner_data: Record<string, string>;
-  /** Key-value annotations set by the owner. */
+  /** The key-value workload annotations that the device's owner has set. */
   workload_annotations: Record<string, string>;
   /** The availability zone of the device. */
   zone: Zone | null;
@@ -53,7 +53,7 @@ export interface Device {
   interface_set: Interface[];
   /** The node type. Always 1 for a device. */
   node_type: number;
-  /** The display name of `node_type`. */
+  /** The display name of the node type (`node_type`). */
   node_type_name: string;
   /** The API path of the device. */
   resource_uri: string;
@@ -61,7 +61,7 @@ export interface Device {
 
 /** The fields to update on a device. */
 export interface UpdateDevice {
-  /** The hostname, without the domain. */
+  /** The device's hostname, without the domain. */
   hostname?: string | undefined;
   /** A description of the device. */
   description?: string | null | undefined;

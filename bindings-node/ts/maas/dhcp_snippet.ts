@@ -51,11 +51,11 @@ export interface DhcpSnippet {
 
 /** A revision of a DHCP snippet's content. */
 export interface DhcpSnippetRevision {
-  /** The ID of the revision. */
+  /** The ID of this revision of the DHCP snippet. */
   id: number;
   /** The snippet content in this revision. */
   value: string;
-  /** When the revision was created. */
+  /** When this revision of the DHCP snippet was created. */
   created: string | null;
 }
 

@@ -7,7 +7,7 @@ import type { Reference } from './reference.js';
 export interface ClearDiscoveries {
   /** Whether to clear hostnames learned through mDNS. */
   mdns?: boolean | undefined;
-  /** Whether to clear observed neighbours. */
+  /** Whether to clear the observed neighbours (IP and MAC address pairs). */
   neighbours?: boolean | undefined;
   /** Whether to clear both mDNS hostnames and neighbours. */
   all?: boolean | undefined;
@@ -19,17 +19,17 @@ export interface ClearDiscoveries {
 export interface Discovery {
   /** The ID of the discovery, derived from its IP and MAC addresses. */
   discovery_id: string;
-  /** The observed IP address. */
+  /** The IP address of the discovered host. */
   ip: string;
-  /** The observed MAC address. */
+  /** The MAC address of the discovered host. */
   mac_address: string;
   /** The NIC vendor, derived from the MAC address. */
   mac_organization: string | null;
-  /** The hostname, if the host announced one. */
+  /** The hostname of the discovered host, if the host announced one. */
   hostname: string | null;
-  /** The fabric's name. */
+  /** The name of the fabric on which the host was observed. */
   fabric_name: string;
-  /** The 802.1Q VLAN ID (VID). */
+  /** The 802.1Q ID (VID) of the VLAN on which the host was observed. */
   vid: number | null;
   /** When the host was last observed. */
   last_seen: string | null;
@@ -45,9 +45,9 @@ export interface Observer {
   system_id: string;
   /** The hostname of the rack controller. */
   hostname: string;
-  /** The ID of the interface. */
+  /** The ID of the controller interface that observed the host. */
   interface_id: number;
-  /** The interface's name. */
+  /** The name of the controller interface that observed the host. */
   interface_name: string;
 }
 
@@ -69,7 +69,7 @@ export interface ScanOptions {
 
 /** The result of starting a network scan. */
 export interface ScanResult {
-  /** A human-readable summary of the result. */
+  /** A human-readable summary of the network scan request's result. */
   result: string;
   /** The rack controllers that were asked to scan. */
   scan_attempted_on: Reference[];

@@ -7,11 +7,11 @@ import type { Domain } from './domain.js';
 export interface DnsRecord {
   /** The ID of the DNS record. */
   id: number;
-  /** The fully qualified domain name. */
+  /** The DNS record's fully qualified domain name. */
   fqdn: string;
   /** The record type, such as `CNAME` or `TXT`. */
   rrtype: string;
-  /** The record data. */
+  /** The value of the DNS record, such as the target of a CNAME record. */
   rrdata: string;
   /** The TTL, in seconds. `null` means the domain's TTL. */
   ttl: number | null;
@@ -37,9 +37,9 @@ export interface DnsRecordFilter {
 export interface UpdateDnsRecord {
   /** The record type, such as `CNAME` or `TXT`. */
   rrtype?: string | undefined;
-  /** The record data. */
+  /** The value of the DNS record, such as the target of a CNAME record. */
   rrdata?: string | undefined;
-  /** The TTL, in seconds. */
+  /** The DNS record's TTL, in seconds. */
   ttl?: number | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

@@ -18,13 +18,13 @@ export interface CreateDnsResource {
 export interface DnsResource {
   /** The ID of the DNS resource, or -1 if MAAS generated the name for a machine. */
   id: number;
-  /** The fully qualified domain name. */
+  /** The DNS resource's fully qualified domain name. */
   fqdn: string;
   /** The TTL of the address records, in seconds. `null` means the domain's TTL. */
   address_ttl: number | null;
   /** The IP addresses that the name resolves to. */
   ip_addresses: IpAddress[];
-  /** The records other than address records. */
+  /** The DNS records of this name, excluding its A and AAAA (address) records. */
   resource_records: ResourceRecord[];
   /** The API path of the DNS resource. */
   resource_uri: string;
@@ -50,7 +50,7 @@ export interface DnsResourceFilter {
 export interface ResourceRecord {
   /** The record type, such as `A`, `CNAME` or `TXT`. */
   rrtype: string;
-  /** The record data. */
+  /** The value of the DNS record, such as the target of a CNAME record. */
   rrdata: string;
   /** The TTL, in seconds. `null` means the domain's TTL. */
   ttl: number | null;
@@ -68,7 +68,7 @@ export interface ResourceRecord {
 
 /** The fields to update on a DNS resource. */
 export interface UpdateDnsResource {
-  /** The new fully qualified domain name. */
+  /** The DNS resource's new fully qualified domain name. */
   fqdn?: string | undefined;
   /** The IP addresses that the name resolves to. */
   ip_addresses?: Many<string> | undefined;

@@ -16,7 +16,7 @@ export interface Event {
   description: string;
   /** The system ID of the node. Empty if the event is not about a node. */
   node: string;
-  /** The node's hostname. */
+  /** The hostname of the node that the event concerns. */
   hostname: string;
   /** The user who caused the event. */
   username: string;
@@ -40,7 +40,7 @@ export interface EventFilter {
   agent_name?: string;
   /** Only events caused by this user. */
   owner?: string;
-  /** Minimum log level. Default: `INFO`. */
+  /** Minimum log level of the events to return. Default: `INFO`. */
   level?: string;
   /** Maximum number of events to return, up to 1000. Default: 100. */
   limit?: number;

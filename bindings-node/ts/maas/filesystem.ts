@@ -8,7 +8,7 @@ export interface Filesystem {
   label: string | null;
   /** The UUID of the filesystem. */
   uuid: string | null;
-  /** The mount point. */
+  /** The path at which the filesystem is mounted. */
   mount_point: string | null;
   /** The mount options, as in `/etc/fstab`. */
   mount_options: string | null;

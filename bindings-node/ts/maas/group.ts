@@ -35,9 +35,9 @@ export interface Group {
 
 /** A member of a user group. */
 export interface GroupMember {
-  /** The username. */
+  /** The username of the group member. */
   username: string;
-  /** The user's email address. */
+  /** The email address of the group member. */
   email: string;
 }
 

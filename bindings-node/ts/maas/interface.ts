@@ -16,7 +16,7 @@ export const BondMode = {
   BalanceRr: 'balance-rr',
   /** A hash of the source and destination selects the member. */
   BalanceXor: 'balance-xor',
-  /** Every packet is sent over all members. */
+  /** The bond sends every packet over all of its member interfaces. */
   Broadcast: 'broadcast',
   /** IEEE 802.3ad link aggregation (LACP). Requires switch support. */
   Lacp: '802.3ad',
@@ -84,11 +84,11 @@ export type LinkMode = (typeof LinkMode)[keyof typeof LinkMode];
  * A newer server may return other values.
  */
 export const XmitHashPolicy = {
-  /** Hashes the MAC addresses. */
+  /** Selects the bond member for a packet by hashing the MAC addresses. */
   Layer2: 'layer2',
-  /** Hashes the MAC and IP addresses. */
+  /** Selects the bond member for a packet by hashing the MAC and IP addresses. */
   Layer2And3: 'layer2+3',
-  /** Hashes the IP addresses and ports. */
+  /** Selects the bond member for a packet by hashing the IP addresses and ports. */
   Layer3And4: 'layer3+4',
   /** Hashes the inner MAC and IP addresses of encapsulated traffic. */
   Encap2And3: 'encap2+3',
@@ -105,13 +105,13 @@ export interface CreateBond {
   vlan?: number | Pick<Vlan, 'id'> | undefined;
   /** The tags of the bond. */
   tags?: Many<string> | undefined;
-  /** The MTU, in bytes. */
+  /** The bond's MTU, in bytes. */
   mtu?: number | undefined;
   /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
-  /** The bonding mode. */
+  /** The Linux bonding mode of the bond. */
   bond_mode?: BondMode | undefined;
-  /** The link monitoring interval, in milliseconds. Default: 100. */
+  /** How often the bond checks the links of its members, in milliseconds. Default: 100. */
   bond_miimon?: number | undefined;
   /** The delay before a bond member is disabled after its link fails, in milliseconds. */
   bond_downdelay?: number | undefined;
@@ -137,7 +137,7 @@ export interface CreateBridge {
   vlan?: number | Pick<Vlan, 'id'> | undefined;
   /** The tags of the bridge. */
   tags?: Many<string> | undefined;
-  /** The MTU, in bytes. */
+  /** The bridge's MTU, in bytes. */
   mtu?: number | undefined;
   /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
@@ -159,7 +159,7 @@ export interface CreatePhysical {
   vlan?: number | Pick<Vlan, 'id'> | undefined;
   /** The tags of the interface. */
   tags?: Many<string> | undefined;
-  /** The MTU, in bytes. */
+  /** The interface's MTU, in bytes. */
   mtu?: number | undefined;
   /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
@@ -175,7 +175,7 @@ export interface CreatePhysical {
 export interface CreateVlanInterface {
   /** The tags of the VLAN interface. */
   tags?: Many<string> | undefined;
-  /** The MTU, in bytes. */
+  /** The VLAN interface's MTU, in bytes. */
   mtu?: number | undefined;
   /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
@@ -185,7 +185,7 @@ export interface CreateVlanInterface {
 
 /** An IP address that commissioning discovered on an interface. */
 export interface DiscoveredAddress {
-  /** The discovered IP address. */
+  /** The IP address that MAAS discovered on the interface. */
   ip_address: string | null;
   /** The subnet that contains the address. */
   subnet: Subnet | null;
@@ -219,7 +219,7 @@ export interface Interface {
   params: Record<string, unknown>;
   /** The IP addresses that commissioning discovered. */
   discovered: DiscoveredAddress[];
-  /** The effective MTU, in bytes. */
+  /** The interface's effective MTU, in bytes. */
   effective_mtu: number;
   /** The NIC vendor. */
   vendor: string | null;
@@ -245,11 +245,11 @@ export interface Interface {
 
 /** A link between an interface and a subnet, with its IP configuration. */
 export interface Link {
-  /** The ID of the link. */
+  /** The ID of this link between the interface and a subnet. */
   id: number;
-  /** How the IP address is assigned. */
+  /** How the interface is assigned an IP address on the subnet. */
   mode: LinkMode;
-  /** The IP address, if one is assigned. */
+  /** The IP address of the link, if one is assigned. */
   ip_address: string | null;
   /** The linked subnet. May be absent if the mode is `link_up`. */
   subnet: Subnet | null;
@@ -257,7 +257,7 @@ export interface Link {
 
 /** Options for linking an interface to a subnet. */
 export interface LinkOptions {
-  /** The ID of the subnet. */
+  /** The ID of the subnet to link the interface to. */
   subnet?: number | Pick<Subnet, 'id'> | undefined;
   /** The IP address, for `LinkMode.Static`. Default: a free address in the subnet. */
   ip_address?: string | undefined;
@@ -282,7 +282,7 @@ export interface UpdateInterface {
   vlan?: number | Pick<Vlan, 'id'> | null | undefined;
   /** The tags of the interface. */
   tags?: Many<string> | null | undefined;
-  /** The MTU, in bytes. */
+  /** The interface's MTU, in bytes. */
   mtu?: number | null | undefined;
   /** Whether to accept IPv6 router advertisements. */
   accept_ra?: boolean | undefined;
@@ -290,7 +290,7 @@ export interface UpdateInterface {
   parents?: Many<number | Pick<Interface, 'id'>> | undefined;
   /** The ID of the parent interface of a bridge or VLAN interface. */
   parent?: number | Pick<Interface, 'id'> | undefined;
-  /** The bonding mode. */
+  /** The Linux bonding mode of the bond. */
   bond_mode?: BondMode | undefined;
   /** The link monitoring interval of a bond, in milliseconds. */
   bond_miimon?: number | undefined;

@@ -11,7 +11,7 @@ export interface IpAddress {
   ip: string | null;
   /** How the address was allocated, such as 4 (reserved by a user) or 6 (discovered). */
   alloc_type: number;
-  /** The display name of `alloc_type`. */
+  /** The display name of the IP address's allocation type (`alloc_type`). */
   alloc_type_name: string;
   /** The subnet that contains the IP address. */
   subnet: Subnet | null;
@@ -27,7 +27,7 @@ export interface IpAddress {
 
 /** A filter for listing IP addresses. */
 export interface IpAddressFilter {
-  /** Only this IP address. */
+  /** Lists only the entry for this IP address. */
   ip?: string;
   /** Whether to include the addresses of all users. Requires admin permissions. */
   all?: boolean;

@@ -10,7 +10,7 @@ import type { User } from './user.js';
  * A newer server may return other values.
  */
 export const IpRangeType = {
-  /** MAAS leases these addresses through DHCP. */
+  /** MAAS leases the range's IP addresses through DHCP. */
   Dynamic: 'dynamic',
   /** On a managed subnet, MAAS never assigns these addresses. On an unmanaged subnet, it assigns only these. */
   Reserved: 'reserved',

@@ -4,11 +4,11 @@ import { type CallOptions, Calls, type List, type Secret } from '../calls.js';
 
 /** The licence key for one release of an operating system, such as Windows. */
 export interface LicenseKey {
-  /** The operating system, such as `windows`. */
+  /** The operating system that the key licenses, such as `windows`. */
   osystem: string;
-  /** The release, such as `win2012r2`. */
+  /** The OS release that the key licenses, such as `win2012r2`. */
   distro_series: string;
-  /** The licence key. */
+  /** The licence key of the operating system. */
   license_key: string;
   /** The API path of the licence key. */
   resource_uri: string;

@@ -26,7 +26,7 @@ import type { Zone } from './zone.js';
  * A newer server may return other values.
  */
 export const AfterFailure = {
-  /** Release the machine. */
+  /** Release a machine whose deployment failed. */
   Release: 'release',
   /**
    * Mark the machine as Broken, so that it is not allocated again until it is repaired. Applies only if the
@@ -65,7 +65,7 @@ export const NodeStatus = {
   New: 'New',
   /** MAAS is commissioning the machine to inventory its hardware. */
   Commissioning: 'Commissioning',
-  /** Commissioning failed. */
+  /** MAAS failed to commission the machine. */
   FailedCommissioning: 'Failed commissioning',
   /** MAAS cannot contact the machine. */
   Missing: 'Missing',
@@ -83,7 +83,7 @@ export const NodeStatus = {
   Deploying: 'Deploying',
   /** The machine is allocated to a user but not yet deployed. */
   Allocated: 'Allocated',
-  /** The deployment failed. */
+  /** MAAS failed to deploy the machine. */
   FailedDeployment: 'Failed deployment',
   /** The machine is being released. */
   Releasing: 'Releasing',
@@ -91,7 +91,7 @@ export const NodeStatus = {
   FailedReleasing: 'Releasing failed',
   /** MAAS is erasing the machine's disks. */
   DiskErasing: 'Disk erasing',
-  /** Erasing the disks failed. */
+  /** MAAS failed to erase the machine's disks. */
   FailedDiskErasing: 'Failed disk erasing',
   /** The machine is in rescue mode. */
   RescueMode: 'Rescue mode',
@@ -103,9 +103,9 @@ export const NodeStatus = {
   ExitingRescueMode: 'Exiting rescue mode',
   /** The machine failed to exit rescue mode. */
   FailedExitingRescueMode: 'Failed to exit rescue mode',
-  /** Hardware tests are running. */
+  /** The machine is running hardware tests. */
   Testing: 'Testing',
-  /** Hardware tests failed. */
+  /** The machine failed its hardware tests. */
   FailedTesting: 'Failed testing',
 } as const;
 export type NodeStatus = (typeof NodeStatus)[keyof typeof NodeStatus];
@@ -184,7 +184,7 @@ export const ScriptStatus = {
   Skipped: 'Skipped',
   /** The network configuration is being applied before the script runs. */
   ApplyingNetconf: 'Applying custom network configuration',
-  /** The network configuration could not be applied. */
+  /** The network configuration for the script could not be applied. */
   FailedApplyingNetconf: 'Failed to apply custom network configuration',
 } as const;
 export type ScriptStatus = (typeof ScriptStatus)[keyof typeof ScriptStatus];
@@ -224,16 +224,16 @@ export const StorageLayout = {
   Vmfs7: 'vmfs7',
   /** The custom layout that a commissioning script defined. */
   Custom: 'custom',
-  /** No storage configuration. */
+  /** A layout that leaves all disks unconfigured. */
   Blank: 'blank',
 } as const;
 export type StorageLayout = (typeof StorageLayout)[keyof typeof StorageLayout];
 
 /** Options for connecting to a chassis and enlisting its machines. */
 export interface AddChassisOptions {
-  /** The username for the chassis. */
+  /** The username for logging in to the chassis. */
   username?: string | undefined;
-  /** The password for the chassis. */
+  /** The password for logging in to the chassis. */
   password?: string | Secret | undefined;
   /** Whether to commission the enlisted machines immediately. */
   accept_all?: boolean | undefined;
@@ -273,11 +273,11 @@ export interface AllocateOptions {
   system_id?: Many<string | Pick<Machine, 'system_id'>>;
   /** Only machines with one of these architectures, such as `amd64` or `amd64/generic`. */
   architecture?: Many<string>;
-  /** Minimum number of CPU cores. */
+  /** Minimum number of CPU cores that a machine must have. */
   min_cpu?: number;
-  /** Minimum memory, in MiB. */
+  /** Minimum memory that a machine must have, in MiB. */
   min_memory_mib?: number;
-  /** Minimum CPU speed, in MHz. */
+  /** Minimum CPU speed that a machine must have, in MHz. */
   min_cpu_speed_mhz?: number;
   /** Only machines that have all of these tags. */
   tags?: Many<string>;
@@ -355,9 +355,9 @@ export interface AllocateOptions {
 
 /** The configuration to copy from one machine to others. */
 export interface CloneOptions {
-  /** Whether to copy the network configuration. */
+  /** Whether to copy the source machine's network configuration. */
   interfaces?: boolean | undefined;
-  /** Whether to copy the storage configuration. */
+  /** Whether to copy the source machine's storage configuration. */
   storage?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -372,11 +372,11 @@ export interface CommissionOptions {
   wait?: boolean | undefined;
   /** Whether to leave the machine powered on afterwards, with SSH access. */
   enable_ssh?: boolean | undefined;
-  /** Whether to skip BMC configuration. */
+  /** Whether commissioning skips BMC configuration. */
   skip_bmc_config?: boolean | undefined;
-  /** Whether to keep the existing network configuration. */
+  /** Whether commissioning keeps the existing network configuration. */
   skip_networking?: boolean | undefined;
-  /** Whether to keep the existing storage configuration. */
+  /** Whether commissioning keeps the existing storage configuration. */
   skip_storage?: boolean | undefined;
   /** The names or tags of additional commissioning scripts to run. */
   commissioning_scripts?: Many<string> | undefined;
@@ -447,9 +447,9 @@ export interface CreateMachine {
 
 /** The default gateways of a machine. */
 export interface DefaultGateways {
-  /** The default IPv4 gateway. */
+  /** The machine's default IPv4 gateway. */
   ipv4: Gateway;
-  /** The default IPv6 gateway. */
+  /** The machine's default IPv6 gateway. */
   ipv6: Gateway;
 }
 
@@ -484,9 +484,9 @@ export interface DeployAny {
 export interface DeployCheck {
   /** The system ID of the machine. */
   system_id: string;
-  /** The hostname of the machine. */
+  /** The hostname of the machine that was checked. */
   hostname: string;
-  /** Whether the check found no fatal problem. */
+  /** Whether the check found no problem that would prevent the machine's deployment. */
   deployable: boolean;
   /** All problems that were found, both fatal and non-fatal. */
   problems: DeployProblem[];
@@ -596,13 +596,13 @@ export interface Deployments {
 export interface Diagnosis {
   /** The system ID of the machine. */
   system_id: string;
-  /** The hostname of the machine. */
+  /** The hostname of the diagnosed machine. */
   hostname: string;
   /** The display name of the machine's status. */
   status_name: string;
   /**
    * The failure message from MAAS, or empty if there is none. If the message only points to the installation log,
-   * this is the end of that log.
+   * this field holds the last lines of that log instead.
    */
   reason: string;
   /** The scripts that failed in the most recent run. */
@@ -624,7 +624,7 @@ export interface Diagnosis {
  * name is never matched with an IP address.
  */
 export interface EnsureMachine {
-  /** The architecture, such as `amd64`. */
+  /** The machine's CPU architecture, such as `amd64`. */
   architecture: string;
   /**
    * The MAC addresses of the machine's NICs. Optional with the `ipmi` power type, because commissioning discovers
@@ -656,7 +656,7 @@ export interface EnsureMachine {
 
 /** A script that failed on a machine. */
 export interface FailedScript {
-  /** The name of the script. */
+  /** The name of the script that failed. */
   name: string;
   /** The final status of the script. */
   status: ScriptStatus;
@@ -676,17 +676,17 @@ export interface Gateway {
 
 /** Hardware details reported by the firmware. A value that the firmware does not report is `Unknown`. */
 export interface HardwareInfo {
-  /** The system vendor. */
+  /** The vendor of the machine. */
   system_vendor: string;
-  /** The system's product name. */
+  /** The machine's product name. */
   system_product: string;
-  /** The system's product family. */
+  /** The machine's product family. */
   system_family: string;
-  /** The system's version. */
+  /** The machine's product version. */
   system_version: string;
-  /** The system's SKU. */
+  /** The machine's SKU. */
   system_sku: string;
-  /** The system's serial number. */
+  /** The machine's serial number. */
   system_serial: string;
   /** The CPU model. */
   cpu_model: string;
@@ -698,19 +698,19 @@ export interface HardwareInfo {
   mainboard_serial: string;
   /** The mainboard's version. */
   mainboard_version: string;
-  /** The firmware vendor. */
+  /** The vendor of the mainboard's firmware. */
   mainboard_firmware_vendor: string;
-  /** The firmware release date. */
+  /** The release date of the mainboard's firmware. */
   mainboard_firmware_date: string;
-  /** The firmware's version. */
+  /** The version of the mainboard's firmware. */
   mainboard_firmware_version: string;
   /** The chassis vendor. */
   chassis_vendor: string;
-  /** The chassis' type. */
+  /** The type of the machine's chassis. */
   chassis_type: string;
-  /** The chassis' serial number. */
+  /** The serial number of the machine's chassis. */
   chassis_serial: string;
-  /** The chassis' version. */
+  /** The version of the machine's chassis. */
   chassis_version: string;
 }
 
@@ -718,7 +718,7 @@ export interface HardwareInfo {
 export interface HugePages {
   /** The total memory in huge pages of this size, in bytes. */
   total: number;
-  /** The size of a page, in bytes. */
+  /** The size of each huge page, in bytes. */
   page_size: number;
 }
 
@@ -731,9 +731,9 @@ export interface HugePages {
 export interface Machine {
   /** The system ID: a permanent six-character identifier. */
   system_id: string;
-  /** The hostname, without the domain. */
+  /** The machine's hostname, without the domain. */
   hostname: string;
-  /** The fully qualified domain name. */
+  /** The machine's fully qualified domain name. */
   fqdn: string;
   /** A description of the machine. */
   description: string;
@@ -743,9 +743,9 @@ export interface Machine {
   hardware_uuid: string | null;
   /** Hardware details reported by the firmware, such as vendor, model and serial number. */
   hardware_info: HardwareInfo;
-  /** The lifecycle status, such as Ready or Deployed. */
+  /** The machine's lifecycle status, such as Ready or Deployed. */
   status: NodeStatus;
-  /** The display name of the status. */
+  /** The display name of the machine's status. */
   status_name: string;
   /** The type of the machine's most recent event. */
   status_action: string | null;
@@ -767,9 +767,9 @@ export interface Machine {
   pool: ResourcePool;
   /** The tags of the machine. */
   tag_names: string[];
-  /** The architecture, such as `amd64/generic`. */
+  /** The machine's CPU architecture, such as `amd64/generic`. */
   architecture: string;
-  /** The number of CPU cores. */
+  /** The number of CPU cores in the machine. */
   cpu_count: number;
   /** The CPU speed, in MHz, or 0 if unknown. */
   cpu_speed: number;
@@ -825,19 +825,19 @@ export interface Machine {
   boot_disk: BlockDevice | null;
   /** All block devices, both physical and virtual. */
   blockdevice_set: BlockDevice[];
-  /** The physical disks. */
+  /** The machine's physical disks. */
   physicalblockdevice_set: BlockDevice[];
   /** The virtual block devices, such as logical volumes, RAIDs and bcaches. */
   virtualblockdevice_set: BlockDevice[];
   /** The iSCSI block devices. Only reported before MAAS 3.0. */
   iscsiblockdevice_set: BlockDevice[];
-  /** LVM volume groups. */
+  /** The machine's LVM volume groups. */
   volume_groups: VolumeGroup[];
-  /** Software RAIDs. */
+  /** The machine's software RAIDs. */
   raids: Raid[];
-  /** The bcache devices. */
+  /** The machine's bcache devices. */
   bcaches: Bcache[];
-  /** The bcache cache sets. */
+  /** The machine's bcache cache sets. */
   cache_sets: CacheSet[];
   /** Filesystems without a backing device, such as `tmpfs`. */
   special_filesystems: Filesystem[];
@@ -849,45 +849,45 @@ export interface Machine {
   current_testing_result_id: number | null;
   /** The status of the commissioning scripts. */
   commissioning_status: ScriptStatus;
-  /** The display name of `commissioning_status`. */
+  /** The display name of the status of the commissioning scripts (`commissioning_status`). */
   commissioning_status_name: string;
   /** The overall status of the hardware tests. */
   testing_status: ScriptStatus;
-  /** The display name of `testing_status`. */
+  /** The display name of the status of the hardware tests (`testing_status`). */
   testing_status_name: string;
   /** The status of the CPU tests. */
   cpu_test_status: ScriptStatus;
-  /** The display name of `cpu_test_status`. */
+  /** The display name of the status of the CPU tests (`cpu_test_status`). */
   cpu_test_status_name: string;
   /** The status of the memory tests. */
   memory_test_status: ScriptStatus;
-  /** The display name of `memory_test_status`. */
+  /** The display name of the status of the memory tests (`memory_test_status`). */
   memory_test_status_name: string;
   /** The status of the network tests. */
   network_test_status: ScriptStatus;
-  /** The display name of `network_test_status`. */
+  /** The display name of the status of the network tests (`network_test_status`). */
   network_test_status_name: string;
   /** The status of the storage tests. */
   storage_test_status: ScriptStatus;
-  /** The display name of `storage_test_status`. */
+  /** The display name of the status of the storage tests (`storage_test_status`). */
   storage_test_status_name: string;
   /** The status of the network interface tests. */
   interface_test_status: ScriptStatus;
-  /** The display name of `interface_test_status`. */
+  /** The display name of the status of the interface tests (`interface_test_status`). */
   interface_test_status_name: string;
   /** The status of the tests that are in no other category. */
   other_test_status: ScriptStatus;
-  /** The display name of `other_test_status`. */
+  /** The display name of the status of tests in no other category (`other_test_status`). */
   other_test_status_name: string;
   /** The devices that matched the allocation constraints. Set only in an allocation response. */
   constraints_by_type: ConstraintMatches | null;
-  /** The node type. 0 is a machine. */
+  /** The MAAS node type, which is 0 for a machine. */
   node_type: number;
-  /** The display name of `node_type`. */
+  /** The display name of the node type (`node_type`). */
   node_type_name: string;
   /** Whether the machine is a data processing unit (DPU). */
   is_dpu: boolean;
-  /** The parent node, if any. */
+  /** The parent node of the machine, if it has one. */
   parent: Reference | null;
   /** The VM host that runs the machine, if it is a VM. */
   pod: Reference | null;
@@ -911,7 +911,7 @@ export interface Machine {
 
 /** A change to a machine, as reported by a watch. */
 export interface MachineChange {
-  /** The kind of change. */
+  /** The kind of change that happened to the machine. */
   kind: ChangeKind;
   /** The system ID of the machine. */
   system_id: string;
@@ -975,9 +975,9 @@ export interface MachineFilter {
   not_domain?: Many<string | Pick<Domain, 'name'>>;
   /** Excludes machines with these architectures. Requires version 3.3 or later. */
   not_architecture?: Many<string>;
-  /** Minimum number of CPU cores. */
+  /** Minimum number of CPU cores that a machine must have. */
   min_cpu?: number;
-  /** Minimum memory, in MiB. */
+  /** Minimum memory that a machine must have, in MiB. */
   min_memory_mib?: number;
   /** Only machines with disks that satisfy these constraints. */
   disk_constraints?: Many<DiskConstraint>;
@@ -1005,7 +1005,7 @@ export interface MachineFilter {
   fabrics?: Many<string>;
   /** Excludes machines connected to any of these fabrics. */
   not_fabrics?: Many<string>;
-  /** Minimum link speed, in Mbit/s. */
+  /** Minimum network link speed that a machine must have, in Mbit/s. */
   min_link_speed?: number;
   /**
    * Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires version 3.0
@@ -1026,9 +1026,9 @@ export interface MachineFilter {
 
 /** The fields to update on a machine. Requires admin permissions. */
 export interface MachineUpdate {
-  /** The hostname, without the domain. */
+  /** The machine's new hostname, without the domain. */
   hostname?: string | undefined;
-  /** The name or ID of the DNS domain. */
+  /** The name or ID of the machine's DNS domain. */
   domain?: string | Pick<Domain, 'name'> | undefined;
   /** A description of the machine. */
   description?: string | null | undefined;
@@ -1036,7 +1036,7 @@ export interface MachineUpdate {
   zone?: string | Pick<Zone, 'name'> | undefined;
   /** The name of the resource pool. */
   pool?: string | Pick<ResourcePool, 'name'> | undefined;
-  /** The architecture, such as `amd64/generic`. */
+  /** The machine's CPU architecture, such as `amd64/generic`. */
   architecture?: string | undefined;
   /** The minimum kernel version that the machine may run. */
   min_hwe_kernel?: string | null | undefined;
@@ -2039,7 +2039,7 @@ export class Machines extends Calls {
   }
 
   /**
-   * Runs hardware tests on several machines independently.
+   * Runs hardware tests on several machines. A failure on one machine does not affect the others.
    *
    * @throws None. Failures are reported in each machine's outcome.
    */

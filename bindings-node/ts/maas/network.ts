@@ -13,11 +13,11 @@ export interface ConnectedMac {
 export interface Network {
   /** The network name: `subnet-` followed by the subnet ID. */
   name: string;
-  /** The network address. */
+  /** The network's base IP address. */
   ip: string;
-  /** The netmask. */
+  /** The network's subnet mask. */
   netmask: string;
-  /** The 802.1Q VLAN ID (VID). */
+  /** The 802.1Q ID (VID) of the network's VLAN. */
   vlan_tag: number;
   /** A description of the network. */
   description: string;

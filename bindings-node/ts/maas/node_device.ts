@@ -26,33 +26,33 @@ export type BusName =
 
 /** A PCI or USB device in a node. */
 export interface NodeDevice {
-  /** The ID of the device. */
+  /** The ID of the PCI or USB device. */
   id: number;
   /** The system ID of the node. */
   system_id: string;
   /** The bus that the device is attached to. */
   bus: Bus;
-  /** The display name of `bus`. */
+  /** The display name of the device's bus type (`bus`). */
   bus_name: string;
   /** The hardware category of the device, such as storage, network or GPU. */
   hardware_type: HardwareType;
-  /** The display name of `hardware_type`. */
+  /** The display name of the hardware category (`hardware_type`). */
   hardware_type_name: string;
-  /** The vendor ID, in hexadecimal. */
+  /** The device's vendor ID, in hexadecimal. */
   vendor_id: string;
-  /** The product ID, in hexadecimal. */
+  /** The device's product ID, in hexadecimal. */
   product_id: string;
-  /** The vendor name. */
+  /** The name of the device's vendor. */
   vendor_name: string;
-  /** The product name. */
+  /** The device's product name. */
   product_name: string;
   /** The kernel driver that the device used during commissioning. */
   commissioning_driver: string;
-  /** The bus number. */
+  /** The number of the PCI or USB bus that the device is on. */
   bus_number: number;
   /** The device number on the bus. */
   device_number: number;
-  /** The PCI address. */
+  /** The device's PCI address. */
   pci_address: string | null;
   /** The index of the NUMA node that the device is attached to. */
   numa_node: number | null;
@@ -64,9 +64,9 @@ export interface NodeDevice {
   resource_uri: string;
 }
 
-/** A filter for listing devices. */
+/** A filter for listing a node's PCI and USB devices. */
 export interface NodeDeviceFilter {
-  /** Only devices on this bus. */
+  /** Only devices on this type of bus: PCIe or USB. */
   bus?: BusName;
   /** Only devices in this hardware category. */
   hardware_type?: HardwareTypeName;
@@ -107,7 +107,7 @@ export class NodeDevices extends Calls {
   }
 
   /**
-   * Gets a device. Requires version 3.0 or later.
+   * Gets a PCI or USB device of the node. Requires version 3.0 or later.
    *
    * @throws `NOT_FOUND` if there is no such node device.
    */

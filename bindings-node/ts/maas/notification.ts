@@ -66,7 +66,7 @@ export interface Notification {
 
 /** The fields to update on a notification. */
 export interface UpdateNotification {
-  /** The message text. */
+  /** The text of the notification. */
   message?: string | undefined;
   /** An identifier chosen by the creator of the notification. */
   ident?: string | undefined;

@@ -26,7 +26,7 @@ export interface OidcProvider {
   issuer_url: string;
   /** The OAuth client ID that MAAS is registered under. */
   client_id: string;
-  /** The OAuth client secret. */
+  /** The OAuth client secret that MAAS uses with the OIDC provider. */
   client_secret: string;
   /** Whether users log in through this provider. */
   enabled: boolean;
@@ -48,7 +48,7 @@ export interface UpdateOidcProvider {
   issuer_url?: string | undefined;
   /** The OAuth client ID that MAAS is registered under. */
   client_id?: string | undefined;
-  /** The OAuth client secret. */
+  /** The OAuth client secret that MAAS uses with the OIDC provider. */
   client_secret?: string | Secret | undefined;
   /** Whether users log in through this provider. */
   enabled?: boolean | undefined;

@@ -58,7 +58,7 @@ export interface UpdatePackageRepository {
   name?: string | undefined;
   /** The URL of the repository. */
   url?: string | undefined;
-  /** The distributions (releases) to use. */
+  /** The distributions (releases) to use from the repository. */
   distributions?: Many<string> | null | undefined;
   /** The pockets to disable, such as `updates`. */
   disabled_pockets?: Many<string> | null | undefined;
@@ -99,7 +99,7 @@ export class PackageRepositories extends Calls {
   }
 
   /**
-   * Adds a repository. Requires an administrator.
+   * Adds a package repository. Requires an administrator.
    *
    * @throws The errors that any API call can return.
    */

@@ -23,11 +23,11 @@ export interface Partition {
   system_id: string;
   /** The ID of the block device that contains the partition. */
   device_id: number;
-  /** The device type. Always `partition`. */
+  /** The type of storage device, which is always `partition`. */
   kind: string;
   /** The UUID of the partition. */
   uuid: string | null;
-  /** The device path under `/dev`. */
+  /** The path of the partition under `/dev`. */
   path: string;
   /** The size of the partition, in bytes. */
   size: number;

@@ -28,7 +28,7 @@ export interface PowerTypeField {
   name: string;
   /** The human-readable label of the parameter. */
   label: string;
-  /** Whether the parameter is required. */
+  /** Whether the power type requires this parameter. */
   required: boolean;
   /** The data type of the parameter, such as `string`, `password` or `choice`. */
   field_type: string;

@@ -29,9 +29,9 @@ export interface CreateRaid {
   name?: string | undefined;
   /** The UUID of the RAID. Default: a generated UUID. */
   uuid?: string | undefined;
-  /** The IDs of the block devices to include. */
+  /** The IDs of the block devices to include in the RAID. */
   block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The IDs of the partitions to include. */
+  /** The IDs of the partitions to include in the RAID. */
   partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
   /** The IDs of the block devices to use as spares. */
   spare_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
@@ -51,7 +51,7 @@ export interface Raid {
   uuid: string | null;
   /** The name of the RAID. */
   name: string;
-  /** The RAID level. */
+  /** The RAID level of the array. */
   level: RaidLevel;
   /** The block devices and partitions that make up the RAID. */
   devices: (BlockDevice | Partition)[];
@@ -59,7 +59,7 @@ export interface Raid {
   spare_devices: (BlockDevice | Partition)[];
   /** The size of the RAID, in bytes. */
   size: number;
-  /** The size as human-readable text. */
+  /** The size of the RAID, as human-readable text. */
   human_size: string;
   /** The virtual block device that the RAID provides. */
   virtual_device: BlockDevice | null;
@@ -75,21 +75,21 @@ export interface UpdateRaid {
   name?: string | undefined;
   /** The UUID of the RAID. */
   uuid?: string | undefined;
-  /** The IDs of the block devices to add. */
+  /** The IDs of the block devices to add to the RAID. */
   add_block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The IDs of the block devices to remove. */
+  /** The IDs of the block devices to remove from the RAID. */
   remove_block_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
   /** The IDs of the block devices to add as spares. */
   add_spare_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
   /** The IDs of the spare block devices to remove. */
   remove_spare_devices?: Many<number | Pick<BlockDevice, 'id'>> | undefined;
-  /** The IDs of the partitions to add. */
+  /** The IDs of the partitions to add to the RAID. */
   add_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The IDs of the partitions to remove. */
+  /** The IDs of the partitions to remove from the RAID. */
   remove_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
   /** The IDs of the partitions to add as spares. */
   add_spare_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
-  /** The IDs of the spare partitions to remove. */
+  /** The IDs of the spare partitions to remove from the RAID. */
   remove_spare_partitions?: Many<number | Pick<Partition, 'id'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

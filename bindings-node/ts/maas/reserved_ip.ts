@@ -17,7 +17,7 @@ export interface CreateReservedIp {
 export interface ReservedIp {
   /** The ID of the IP reservation. */
   id: number;
-  /** The IP address. */
+  /** The reserved IP address. */
   ip: string;
   /** The MAC address that the IP address is reserved for. */
   mac_address: string | null;

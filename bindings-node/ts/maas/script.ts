@@ -8,7 +8,7 @@ import { type CallOptions, Calls, type List, type Many, definite, named } from '
  * A newer server may return other values.
  */
 export const HardwareType = {
-  /** The node as a whole. */
+  /** The node as a whole, not one type of hardware. */
   Node: 'Node',
   /** CPU hardware. */
   Cpu: 'CPU',
@@ -39,7 +39,7 @@ export type HardwareTypeName =
  * A newer server may return other values.
  */
 export const ScriptParallel = {
-  /** The script runs alone. */
+  /** The script never runs in parallel with other scripts. */
   Disabled: 'Disabled',
   /** The script can run in parallel with instances of itself for other devices. */
   Instance: 'Run along other instances of this script',
@@ -61,13 +61,13 @@ export type ScriptParallelName =
  * A newer server may return other values.
  */
 export const ScriptType = {
-  /** Runs during commissioning. */
+  /** The script runs during commissioning. */
   Commissioning: 'Commissioning script',
-  /** Runs during hardware testing. */
+  /** The script runs during hardware testing. */
   Testing: 'Testing script',
   /** Runs before a machine is released (MAAS 3.5 or newer). */
   Release: 'Release script',
-  /** Runs during deployment (MAAS 3.8 or newer). */
+  /** The script runs during deployment (MAAS 3.8 or newer). */
   Deployment: 'Deployment script',
 } as const;
 export type ScriptType = (typeof ScriptType)[keyof typeof ScriptType];
@@ -108,7 +108,7 @@ export interface CreateScript {
   parallel?: ScriptParallelName | undefined;
   /** The script's time limit, in seconds. */
   time_limit?: number | undefined;
-  /** Whether the script destroys data. */
+  /** Whether the script destroys data on the machine. */
   destructive?: boolean | undefined;
   /** A comment on this revision of the script. */
   comment?: string | undefined;
@@ -136,17 +136,17 @@ export interface Script {
   description: string;
   /** The phase in which the script runs. */
   kind: ScriptType;
-  /** The display name of `kind`. */
+  /** The display name of the script's type (`kind`). */
   type_name: string;
   /** The hardware category that the script applies to. */
   hardware_type: HardwareType;
-  /** The display name of `hardware_type`. */
+  /** The display name of the hardware category (`hardware_type`). */
   hardware_type_name: string;
   /** Tags that can be used to select the script. */
   tags: string[];
   /** Whether the script can run in parallel with other scripts. */
   parallel: ScriptParallel;
-  /** The display name of `parallel`. */
+  /** The display name of `parallel`, which says whether the script can run alongside other scripts. */
   parallel_name: string;
   /** The definitions of the results that the script reports, keyed by name. */
   results: unknown;
@@ -156,7 +156,7 @@ export interface Script {
   packages: Record<string, unknown>;
   /** The script's time limit, as `H:MM:SS`. */
   timeout: string;
-  /** Whether the script destroys data. */
+  /** Whether the script destroys data on the machine. */
   destructive: boolean;
   /** Whether the script is built into MAAS. */
   default: boolean;
@@ -192,13 +192,13 @@ export interface ScriptFilter {
 
 /** A revision of a script's content. */
 export interface ScriptRevision {
-  /** The ID of the revision. */
+  /** The ID of this revision of the script. */
   id: number;
-  /** The comment on this revision. */
+  /** The comment on this revision of the script. */
   comment: string | null;
-  /** When the revision was created. */
+  /** When this revision of the script was created. */
   created: string | null;
-  /** The base64-encoded script content, if requested. */
+  /** The script content of this revision, base64-encoded. MAAS returns the content only if you set `include_script`. */
   data: string | null;
 }
 
@@ -220,7 +220,7 @@ export interface UpdateScript {
   parallel?: ScriptParallelName | undefined;
   /** The script's time limit, in seconds. */
   time_limit?: number | undefined;
-  /** Whether the script destroys data. */
+  /** Whether the script destroys data on the machine. */
   destructive?: boolean | undefined;
   /** A comment on the new revision of the script. */
   comment?: string | undefined;

@@ -49,7 +49,7 @@ export interface DownloadResult {
 
 /** A script result in the legacy format used before MAAS 2.3. */
 export interface NodeResult {
-  /** The ID of the result. */
+  /** The ID of the script result. */
   id: number;
   /** The script's name. */
   name: string;
@@ -61,7 +61,7 @@ export interface NodeResult {
   node: Reference | null;
   /** The script's output, base64-encoded. */
   data: string;
-  /** When the result was created. */
+  /** When the script result was created. */
   created: string | null;
   /** When the result was last modified. */
   updated: string | null;
@@ -69,7 +69,7 @@ export interface NodeResult {
   resource_uri: string;
 }
 
-/** A filter for listing results. */
+/** A filter for listing script results. */
 export interface NodeResultFilter {
   /** Only results for nodes with these system IDs. */
   system_id?: Many<string | Pick<Machine, 'system_id'>>;
@@ -89,11 +89,11 @@ export interface ScriptResult {
   name: string;
   /** The status of the script run. */
   status: ScriptStatus;
-  /** The display name of `status`. */
+  /** The display name of the script status (`status`). */
   status_name: string;
   /** The exit status of the script. */
   exit_status: number | null;
-  /** When the result was created. */
+  /** When the script result was created. */
   created: string | null;
   /** When the script result was last modified. */
   updated: string | null;
@@ -101,9 +101,9 @@ export interface ScriptResult {
   started: string | null;
   /** When the script finished. */
   ended: string | null;
-  /** The run time, as `H:MM:SS`. */
+  /** How long the script ran, as `H:MM:SS`. */
   runtime: string;
-  /** The estimated run time, as `H:MM:SS`. */
+  /** The script's estimated run time, as `H:MM:SS`. */
   estimated_runtime: string;
   /** When the script started, as a Unix timestamp in seconds. */
   starttime: number | null;
@@ -111,7 +111,7 @@ export interface ScriptResult {
   endtime: number | null;
   /** The parameters that the script ran with, keyed by name. */
   parameters: Record<string, unknown>;
-  /** The ID of the script. */
+  /** The ID of the script that produced this result. */
   script_id: number | null;
   /** The ID of the script revision that ran. */
   script_revision_id: number | null;
@@ -161,21 +161,21 @@ export interface ScriptSet {
   system_id: string;
   /** The phase that the scripts ran in, such as commissioning or testing. */
   kind: ResultType;
-  /** The display name of `kind`. */
+  /** The display name of the script set's type (`kind`). */
   type_name: string;
   /** The overall status, which is the worst status of any script in the set. */
   status: ScriptStatus;
-  /** The display name of `status`. */
+  /** The display name of the script status (`status`). */
   status_name: string;
-  /** When the first script started. */
+  /** When the first script in the set started. */
   started: string | null;
-  /** When the last script finished. */
+  /** When the last script in the set finished. */
   ended: string | null;
-  /** The run time, as `H:MM:SS`. */
+  /** How long the set of scripts ran, as `H:MM:SS`. */
   runtime: string;
   /** When the machine last contacted MAAS during the run. */
   last_ping: string | null;
-  /** The result of each script. */
+  /** The result of each script in the set. */
   results: ScriptResult[];
   /** The API path of the script set. */
   resource_uri: string;

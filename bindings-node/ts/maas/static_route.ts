@@ -17,7 +17,7 @@ export interface StaticRoute {
   id: number;
   /** The source subnet. Machines with an address in this subnet get the route. */
   source: Subnet | null;
-  /** The destination subnet. */
+  /** The subnet that the route leads to. */
   destination: Subnet | null;
   /** The gateway's address on the source subnet. */
   gateway_ip: string;
@@ -31,7 +31,7 @@ export interface StaticRoute {
 export interface UpdateStaticRoute {
   /** The source subnet. Machines with an address in this subnet get the route. */
   source?: number | string | Pick<Subnet, 'id'> | undefined;
-  /** The destination subnet. */
+  /** The subnet that the route leads to. */
   destination?: number | string | Pick<Subnet, 'id'> | undefined;
   /** The gateway's address on the source subnet. */
   gateway_ip?: string | undefined;

@@ -62,9 +62,9 @@ export interface CreateSubnet {
   description?: string | undefined;
   /** The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN. */
   vlan?: number | Pick<Vlan, 'id'> | undefined;
-  /** The ID of the fabric. */
+  /** The ID of the fabric to create the subnet in. */
   fabric?: number | Pick<Fabric, 'id'> | undefined;
-  /** The 802.1Q VLAN ID (VID). */
+  /** The 802.1Q ID (VID) of the subnet's VLAN. */
   vid?: number | undefined;
   /** The IP address of the gateway. */
   gateway_ip?: string | undefined;
@@ -102,15 +102,15 @@ export interface Subnet {
   space: string | null;
   /** The IP address of the gateway. Empty if the gateway was cleared. */
   gateway_ip: string | null;
-  /** The addresses of the DNS servers. */
+  /** The IP addresses of the subnet's DNS servers. */
   dns_servers: string[];
   /** The reverse DNS mode of the subnet. */
   rdns_mode: RdnsMode;
   /** Whether MAAS actively scans the subnet for hosts. */
   active_discovery: boolean;
-  /** Whether machines may use MAAS for DNS. */
+  /** Whether machines on the subnet may use MAAS as their DNS server. */
   allow_dns: boolean;
-  /** Whether machines may use MAAS's proxy. */
+  /** Whether machines on the subnet may use the MAAS HTTP proxy. */
   allow_proxy: boolean;
   /**
    * Whether MAAS manages IP allocation. If true, MAAS assigns any address outside reserved ranges. If false, it
@@ -125,13 +125,13 @@ export interface Subnet {
 
 /** IP address usage statistics for a subnet. */
 export interface SubnetStatistics {
-  /** The number of free addresses. */
+  /** The number of free IP addresses in the subnet. */
   num_available: number;
   /** The size of the largest contiguous block of free addresses. */
   largest_available: number;
   /** The number of addresses that are in use or reserved. */
   num_unavailable: number;
-  /** The total number of addresses. */
+  /** The total number of IP addresses in the subnet. */
   total_addresses: number;
   /** The fraction of addresses in use, from 0 to 1. */
   usage: number;
@@ -189,7 +189,7 @@ export interface UpdateSubnet {
 
 /** An IP address that is in use in a subnet. */
 export interface UsedAddress {
-  /** The IP address. */
+  /** The IP address that is in use. */
   ip: string;
   /** How the address was allocated, such as 4 (reserved by a user) or 6 (discovered). */
   alloc_type: number;

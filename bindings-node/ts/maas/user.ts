@@ -12,7 +12,7 @@ export interface CreateUser {
 
 /** A MAAS user account. */
 export interface User {
-  /** The unique username. */
+  /** The user's unique login name. */
   username: string;
   /** The user's email address. */
   email: string;

@@ -13,7 +13,7 @@ export interface CreateVlan {
   description?: string | undefined;
   /** The MTU, in bytes, from 552 to 65535. Default: 1500. */
   mtu?: number | undefined;
-  /** The name or ID of the space. */
+  /** The name or ID of the network space to put the VLAN in. */
   space?: string | Pick<Space, 'name'> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -53,11 +53,11 @@ export interface Vlan {
   name: string;
   /** The 802.1Q VLAN ID (VID). 0 means untagged. */
   vid: number;
-  /** The fabric's name. */
+  /** The name of the VLAN's fabric. */
   fabric: string;
-  /** The ID of the fabric. */
+  /** The ID of the VLAN's fabric. */
   fabric_id: number;
-  /** The MTU, in bytes. */
+  /** The VLAN's MTU, in bytes. */
   mtu: number;
   /** Whether MAAS provides DHCP on this VLAN. */
   dhcp_on: boolean;

@@ -23,9 +23,9 @@ export interface VmCluster {
   id: number;
   /** The name of the VM cluster. */
   name: string;
-  /** The LXD project. */
+  /** The LXD project that the VM cluster uses. */
   project: string;
-  /** The version of LXD. */
+  /** The LXD version of the VM cluster. */
   version: string;
   /** The number of VM hosts in the cluster. */
   vmhost_count: number;
@@ -33,9 +33,9 @@ export interface VmCluster {
   vm_count: number;
   /** The total resources of the VM cluster. */
   total: VmClusterResources;
-  /** The resources that virtual machines are using. */
+  /** The VM cluster's resources that virtual machines are using. */
   used: VmClusterResources;
-  /** The resources that are still available. */
+  /** The VM cluster's resources that are still available. */
   available: VmClusterResources;
   /** The VM hosts in the cluster. */
   hosts: Reference[];
@@ -45,11 +45,11 @@ export interface VmCluster {
 
 /** The CPU, memory and storage resources of a VM cluster. */
 export interface VmClusterResources {
-  /** The number of CPU cores. */
+  /** The number of CPU cores across the VM cluster's hosts. */
   cores: number;
   /** The amount of memory, in MiB. */
   memory: number;
-  /** The amount of storage, in bytes. */
+  /** The amount of storage across the VM cluster's hosts, in bytes. */
   storage: number;
 }
 

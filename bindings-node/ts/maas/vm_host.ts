@@ -14,13 +14,13 @@ export interface ComposeOptions {
   cores?: number | undefined;
   /** The indexes of the host cores to pin the VM to. An alternative to `cores`. */
   pinned_cores?: Many<number> | undefined;
-  /** Minimum CPU speed, in MHz. */
+  /** Minimum CPU speed of the new VM, in MHz. */
   min_cpu_speed_mhz?: number | undefined;
-  /** The amount of memory, in MiB. Default: 1024. */
+  /** The memory of the new VM, in MiB. Default: 1024. */
   memory_mib?: number | undefined;
   /** Whether to back the VM's memory with huge pages. */
   hugepages_backed?: boolean | undefined;
-  /** The architecture, such as `amd64/generic`. */
+  /** The CPU architecture of the new VM, such as `amd64/generic`. */
   architecture?: string | undefined;
   /** The disks to create, with sizes in GB, such as `root:20(pool),data:100`. */
   storage?: string | undefined;
@@ -50,7 +50,7 @@ export interface CreateVmHost {
   pool?: string | Pick<ResourcePool, 'name'> | undefined;
   /** The tags of the VM host. */
   tags?: Many<string> | undefined;
-  /** The LXD project. Default: `default`. */
+  /** The LXD project in which MAAS manages VMs. Default: `default`. */
   project?: string | undefined;
   /** The PEM-encoded client certificate for LXD. */
   certificate?: string | undefined;
@@ -130,7 +130,7 @@ export interface VmHost {
 
 /** The CPU, memory and storage resources of a VM host. */
 export interface VmHostResources {
-  /** The number of CPU cores. */
+  /** The number of CPU cores on the VM host. */
   cores: number;
   /** The amount of memory, in MiB. */
   memory: number;
@@ -150,9 +150,9 @@ export interface VmHostStoragePool {
   path: string;
   /** The size of the storage pool, in bytes. */
   total: number;
-  /** The used space, in bytes. */
+  /** The used space in the storage pool, in bytes. */
   used: number;
-  /** The free space, in bytes. */
+  /** The free space in the storage pool, in bytes. */
   available: number;
   /** Whether this is the default storage pool for new disks. */
   default: boolean;

@@ -49,7 +49,7 @@ export interface VmfsDatastore {
   filesystem: Filesystem | null;
   /** The size of the VMFS datastore, in bytes. */
   size: number;
-  /** The size as human-readable text. */
+  /** The size of the datastore, as human-readable text. */
   human_size: string;
   /** The API path of the VMFS datastore. */
   resource_uri: string;

@@ -58,15 +58,15 @@ export interface VolumeGroup {
   devices: (BlockDevice | Partition)[];
   /** The size of the volume group, in bytes. */
   size: number;
-  /** The size as human-readable text. */
+  /** The size of the volume group, as human-readable text. */
   human_size: string;
-  /** The unused space, in bytes. */
+  /** The unused space in the volume group, in bytes. */
   available_size: number;
-  /** The unused space, as human-readable text. */
+  /** The unused space in the volume group, as human-readable text. */
   human_available_size: string;
-  /** The used space, in bytes. */
+  /** The used space in the volume group, in bytes. */
   used_size: number;
-  /** The used space, as human-readable text. */
+  /** The used space in the volume group, as human-readable text. */
   human_used_size: string;
   /** The logical volumes in the volume group. */
   logical_volumes: BlockDevice[];

@@ -8,11 +8,11 @@ import type { Many } from '../calls.js';
  * A newer server may return other values.
  */
 export const AlertChannelType = {
-  /** Sends an email. */
+  /** Sends alerts by email. */
   Email: 'email',
   /** Shows a notification in the Palette console. */
   App: 'app',
-  /** Sends an HTTP request (webhook). */
+  /** Sends alerts as HTTP requests to a webhook. */
   Http: 'http',
 } as const;
 export type AlertChannelType = (typeof AlertChannelType)[keyof typeof AlertChannelType];
@@ -27,7 +27,7 @@ export interface AlertChannelOptions {
   all_users?: boolean | undefined;
   /** The email addresses to notify. */
   identifiers?: Many<string> | undefined;
-  /** The webhook URL. */
+  /** The URL of the webhook that receives the alerts. */
   url?: string | undefined;
   /** The HTTP method of the webhook request, such as `POST`. */
   method?: string | undefined;

@@ -48,11 +48,11 @@ export interface ApiKeyStatus {
 
 /** The user who owns an API key. Mirrors `v1ApiKeyUser`. */
 export interface ApiKeyUser {
-  /** The user's first name. */
+  /** The first name of the user who owns the API key. */
   first_name: string;
-  /** The user's last name. */
+  /** The last name of the user who owns the API key. */
   last_name: string;
-  /** The UID of the user. */
+  /** The UID of the user who owns the API key. */
   uid: string;
 }
 

@@ -65,7 +65,7 @@ export interface ClusterDefinitionOptions {
 export interface DefinedProfileOptions {
   /** The packs whose values override the profile's. */
   packs?: Many<PackOptions> | undefined;
-  /** The UID of the profile. */
+  /** The UID of the cluster profile. */
   uid: string | Pick<ClusterProfile, 'metadata'>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -79,7 +79,7 @@ export interface PackUpdateOptions {
   manifests?: Many<ManifestOptions> | undefined;
   /** The name of the pack. */
   name: string;
-  /** The UID of the registry. */
+  /** The UID of the registry that provides the pack. */
   registry_uid?: string | undefined;
   /** The version tag, such as `1.30.x`. A tag can point to newer versions over time. */
   tag?: string | undefined;
@@ -109,7 +109,7 @@ export interface PackUpdatesOptions {
 export interface ProfileUpdateOptions {
   /** The packs in the profile, ordered from the lowest layer to the highest. */
   packs?: Many<PackUpdateOptions> | undefined;
-  /** The UID of the profile. */
+  /** The UID of the cluster profile. */
   uid: string;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

@@ -40,13 +40,13 @@ export interface AwsAccount {
   access_key: string;
   /** The authentication method: access key, STS role or pod identity. */
   credential_type: AwsCredentialType | null;
-  /** The AWS partition. */
+  /** The AWS partition of the account: commercial or GovCloud. */
   partition: AwsPartition | null;
   /** The pod identity settings, for the `pod-identity` credential type. */
   pod_identity: AwsPodIdentity | null;
   /** The ARNs of the IAM policies for the nodes. */
   policy_arns: string[];
-  /** The secret access key. */
+  /** The AWS secret access key. */
   secret_key: string | null;
   /** The credential settings for an AWS Secret region. */
   secret_spec: AwsSecretCloud | null;
@@ -62,7 +62,7 @@ export interface AwsCredentials {
   access_key?: string | undefined;
   /** The authentication method. Default: an access key. */
   credential_type?: AwsCredentialType | undefined;
-  /** The AWS partition. */
+  /** The AWS partition of the account: commercial or GovCloud. */
   partition?: AwsPartition | undefined;
   /** The ARN of the IAM permissions boundary, for the `pod-identity` credential type. */
   pod_permission_boundary_arn?: string | undefined;
@@ -70,7 +70,7 @@ export interface AwsCredentials {
   pod_role_arn?: string | undefined;
   /** The ARNs of the IAM policies for the nodes. */
   policy_arns?: Many<string> | undefined;
-  /** The secret access key. */
+  /** The AWS secret access key. */
   secret_key?: string | Secret | undefined;
   /** The credential settings for an AWS Secret region. */
   secret_cloud?: AwsSecretCloudOptions | undefined;
@@ -113,13 +113,13 @@ export interface AwsSecretCloud {
   is_cap_validation_enabled: boolean;
   /** The mission name used to request credentials from the access portal. */
   mission: string;
-  /** The prefix for resource names. */
+  /** The prefix for the names of AWS resources. */
   name_prefix: string;
-  /** The IAM permissions boundary. */
+  /** The IAM permissions boundary for the AWS Secret Cloud account. */
   permission_boundary: string;
-  /** The IAM policy. */
+  /** The IAM policy for the AWS Secret Cloud account. */
   policy: string;
-  /** The IAM role. */
+  /** The IAM role for the AWS Secret Cloud account. */
   role: string;
   /** The TLS settings for the connection. */
   tls: AwsSecretTls | null;
@@ -138,13 +138,13 @@ export interface AwsSecretCloudOptions {
   is_cap_validation_enabled?: boolean | undefined;
   /** The mission name used to request credentials from the access portal. */
   mission?: string | undefined;
-  /** The prefix for resource names. */
+  /** The prefix for the names of AWS resources. */
   name_prefix?: string | undefined;
-  /** The IAM permissions boundary. */
+  /** The IAM permissions boundary for the AWS Secret Cloud account. */
   permission_boundary?: string | undefined;
-  /** The IAM policy. */
+  /** The IAM policy for the AWS Secret Cloud account. */
   policy?: string | undefined;
-  /** The IAM role. */
+  /** The IAM role for the AWS Secret Cloud account. */
   role?: string | undefined;
   /** The PEM-encoded CA certificate. */
   ca?: string | undefined;

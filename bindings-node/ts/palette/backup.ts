@@ -40,7 +40,7 @@ export interface BackupConfig {
   location_kind: string;
   /** The namespaces to back up. Empty means all namespaces. */
   namespaces: string[];
-  /** The schedule, as a cron expression. */
+  /** The backup schedule, as a cron expression. */
   schedule: Schedule | null;
 }
 
@@ -72,7 +72,7 @@ export interface BackupLocationReference {
 export interface BackupRequest {
   /** The user or system component that made the request. */
   actor: Actor | null;
-  /** What the backups include. */
+  /** The Kubernetes resources that the backups include. */
   content: BackupContent | null;
   /** The location where the backups are stored. */
   location: BackupLocationReference | null;
@@ -92,7 +92,7 @@ export interface BackupStatus {
   time: string | null;
   /** The state of the backup's deletion, as a free-form string from Palette. */
   delete_state: string;
-  /** A human-readable message with details. */
+  /** A human-readable message about the backup's status. */
   message: string;
   /** The state of the backup, as a free-form string from Palette. */
   state: string;
@@ -102,9 +102,9 @@ export interface BackupStatus {
 export interface Backups {
   /** The backup configuration's metadata, including its name and UID. */
   metadata: Metadata;
-  /** The backup schedule. */
+  /** The cluster's backup schedule. */
   spec: BackupsSpec;
-  /** The existing backups. */
+  /** The cluster's existing backups. */
   status: BackupsStatus;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
@@ -114,7 +114,7 @@ export interface Backups {
 
 /** The backup schedule of a cluster. Mirrors `v1ClusterBackupSpec`. */
 export interface BackupsSpec {
-  /** The UID of the cluster. */
+  /** The UID of the cluster that is backed up. */
   cluster_uid: string;
   /** The schedule and content of the backups. */
   config: BackupConfig | null;
@@ -130,7 +130,7 @@ export interface BackupsStatus {
 export interface Restore {
   /** The user or system component that made the request. */
   actor: Actor | null;
-  /** The backup's name. */
+  /** The name of the backup that was restored. */
   backup_name: string;
   /** The UID of the request that created the backup. */
   backup_request_uid: string;
@@ -146,7 +146,7 @@ export interface Restore {
 
 /** The backup to restore and the destination cluster. Mirrors `v1ClusterRestoreConfig`. */
 export interface RestoreOptions {
-  /** The backup's name. */
+  /** The name of the backup to restore. */
   backup_name: string;
   /** The UID of the request that created the backup. */
   backup_request_uid: string;
@@ -166,7 +166,7 @@ export interface RestoreOptions {
 
 /** A reference to a restore that was made from a backup. Mirrors `v1BackupRestoreStatusMeta`. */
 export interface RestoreReference {
-  /** The backup's name. */
+  /** The name of the backup that was restored. */
   backup_name: string;
   /** The cluster that the backup was restored to. */
   cluster: Reference | null;
@@ -178,7 +178,7 @@ export interface RestoreReference {
 export interface RestoreResult {
   /** Whether the restore succeeded. */
   is_succeeded: boolean;
-  /** A human-readable message with details. */
+  /** A human-readable message about the restore's result. */
   message: string;
   /** When the restore ran. */
   time: string | null;
@@ -190,7 +190,7 @@ export interface Restores {
   metadata: Metadata;
   /** Identifies the cluster that the backups were restored to. */
   spec: RestoresSpec;
-  /** The restores and their results. */
+  /** The cluster's restore operations and their results. */
   status: RestoresStatus;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
@@ -200,12 +200,12 @@ export interface Restores {
 
 /** Identifies the cluster that backups were restored to. Mirrors `v1ClusterRestoreSpec`. */
 export interface RestoresSpec {
-  /** The UID of the cluster. */
+  /** The UID of the cluster that the restores belong to. */
   cluster_uid: string;
 }
 
 /** The list of restores to a cluster. Mirrors `v1ClusterRestoreStatus`. */
 export interface RestoresStatus {
-  /** The restores and their results. */
+  /** The cluster's restore operations and their results. */
   restores: Restore[];
 }

@@ -55,13 +55,13 @@ export interface BackupLocationSpec {
 
 /** An AWS S3 or S3-compatible bucket. Mirrors `v1S3StorageConfig`. */
 export interface Bucket {
-  /** The name of the bucket. */
+  /** The name of the bucket that stores the backups. */
   name: string;
   /** The PEM-encoded CA certificate of the object store. */
   ca_cert: string;
-  /** The AWS credentials. */
+  /** The AWS credentials for accessing the bucket. */
   credentials: AwsAccount | null;
-  /** The AWS region. */
+  /** The AWS region of the bucket. */
   region: string;
   /** Whether to use path-style S3 URLs, which put the bucket name in the path. */
   s3_force_path_style: boolean;
@@ -73,13 +73,13 @@ export interface Bucket {
 
 /** An AWS S3 bucket and the credentials to validate against it. Mirrors `v1AwsS3BucketCredentials`. */
 export interface BucketCheckOptions {
-  /** The bucket's name. */
+  /** The name of the bucket to check. */
   bucket: string;
-  /** The AWS credentials. */
+  /** The AWS credentials for accessing the bucket. */
   credentials: AwsCredentials;
-  /** The folder in the bucket. */
+  /** The folder to check in the bucket. */
   folder?: string | undefined;
-  /** The AWS region. */
+  /** The AWS region of the bucket. */
   region: string;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -101,13 +101,13 @@ export interface BucketLocation {
 export interface BucketLocationOptions {
   /** The name of the backup location. */
   name: string;
-  /** The bucket's name. */
+  /** The name of the bucket that stores the backups. */
   bucket: string;
   /** The PEM-encoded CA certificate of the object store. */
   ca_cert?: string | undefined;
-  /** The AWS credentials. */
+  /** The AWS credentials for accessing the bucket. */
   credentials: AwsCredentials;
-  /** The AWS region. */
+  /** The AWS region of the bucket. */
   region: string;
   /** Whether to use path-style S3 URLs, which put the bucket name in the path. */
   s3_force_path_style?: boolean | undefined;

@@ -12,7 +12,7 @@ export interface Certificate {
 export interface CertificateAuthority {
   /** The certificates that this CA has signed. */
   certificates: Certificate[];
-  /** When the certificate authority expires. */
+  /** When the CA certificate expires. */
   expiry: string | null;
   /** The name of the certificate authority. */
   name: string;
@@ -22,6 +22,6 @@ export interface CertificateAuthority {
 export interface NodeCertificates {
   /** The certificate authorities (CAs) on the node, with the certificates that each has signed. */
   authorities: CertificateAuthority[];
-  /** The name of the node. */
+  /** The name of the node that holds the certificates. */
   name: string;
 }

@@ -81,7 +81,7 @@ export interface CloudAccountSummary {
    * owns it.
    */
   metadata: Metadata;
-  /** Identifies the account at the cloud provider. */
+  /** The identity of the cloud account at its cloud provider. */
   spec: CloudAccountSummarySpec;
   /** The current status of the cloud account. */
   status: CloudAccountStatus;

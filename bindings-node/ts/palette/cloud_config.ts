@@ -15,7 +15,7 @@ export interface CloudConfig {
   metadata: Metadata;
   /** The cloud account, cluster-wide MAAS settings and node pools. */
   spec: CloudConfigSpec;
-  /** The provisioning status and node image. */
+  /** The cluster's provisioning status and node image. */
   status: CloudConfigStatus;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
@@ -35,7 +35,7 @@ export interface CloudConfigSpec {
 
 /** The provisioning status and node image of a cloud configuration. Mirrors `v1MaasCloudConfigStatus`. */
 export interface CloudConfigStatus {
-  /** The conditions that track provisioning. */
+  /** The status conditions that track the cluster's provisioning. */
   conditions: Condition[];
   /** The OS image of the nodes. */
   node_image: NodeImage | null;

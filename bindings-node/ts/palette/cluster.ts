@@ -32,9 +32,9 @@ import type { ClusterVariables, ProfileValuesOptions } from './variable.js';
  * A newer server may return other values.
  */
 export const ApplyAction = {
-  /** Apply the change immediately. */
+  /** Download and install the cluster profile change immediately. */
   Now: 'DownloadAndInstall',
-  /** Defer the change until you explicitly apply it. */
+  /** Defer the cluster profile change until you explicitly apply it. */
   Later: 'DownloadAndInstallLater',
 } as const;
 export type ApplyAction = (typeof ApplyAction)[keyof typeof ApplyAction];
@@ -91,9 +91,9 @@ export type ClusterType = (typeof ClusterType)[keyof typeof ClusterType];
 
 /** A service that an add-on exposes. Mirrors `v1SpectroClusterAddOnService`. */
 export interface AddOnService {
-  /** The endpoint of the service. */
+  /** The endpoint of the add-on service. */
   endpoint: string;
-  /** The name of the service. */
+  /** The name of the add-on service. */
   name: string;
 }
 
@@ -107,9 +107,9 @@ export interface ApiEndpoint {
 
 /** The status of a pending profile change on a cluster. Mirrors `v1SpcApply`. */
 export interface ApplyStatus {
-  /** Whether the change is applied immediately or deferred. */
+  /** Whether the cluster profile change is applied immediately or deferred. */
   action_type: ApplyAction | null;
-  /** Whether the change is ready to be applied. */
+  /** Whether the cluster profile change is ready to be applied. */
   can_be_applied: boolean;
   /** When a profile change was last applied. */
   patch_applied_time: string | null;
@@ -206,7 +206,7 @@ export interface ClusterStatus {
 
 /** A load balancer service on a cluster. Mirrors `v1LoadBalancerService`. */
 export interface LoadBalancerService {
-  /** The name of the service. */
+  /** The name of the Kubernetes load balancer service. */
   name: string;
   /** The hostname or IP address of the service. */
   host: string;
@@ -256,7 +256,7 @@ export interface RepaveSummary {
 
 /** A port that a service exposes. Mirrors `v1ServicePort`. */
 export interface ServicePort {
-  /** The port number. */
+  /** The port on which the service listens. */
   port: number;
   /** The protocol of the port, such as TCP. */
   protocol: string;
@@ -264,7 +264,7 @@ export interface ServicePort {
 
 /** A reference to the cluster template that a cluster was created from. Mirrors `v1SpectroClusterTemplateRef`. */
 export interface TemplateReference {
-  /** The UID of the project. */
+  /** The UID of the cluster template's project. */
   project_uid: string;
   /** The UID of the cluster template. */
   uid: string;
@@ -272,9 +272,9 @@ export interface TemplateReference {
 
 /** An entry in a cluster's upgrade history. Mirrors `v1Upgrades`. */
 export interface Upgrade {
-  /** The reasons for the upgrade. */
+  /** The reasons why the cluster was upgraded. */
   reason: string[];
-  /** When the upgrade happened. */
+  /** When the cluster was upgraded. */
   timestamp: string | null;
 }
 
@@ -1230,8 +1230,8 @@ export class Clusters extends Calls {
   }
 
   /**
-   * Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
-   * `Clusters.importExisting`.
+   * Registers an existing cluster on any cloud for import and returns its UID. In all other respects, this call
+   * behaves like `Clusters.importExisting`.
    *
    * Calls `POST /v1/spectroclusters/generic/import`.
    *

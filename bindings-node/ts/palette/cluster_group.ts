@@ -73,11 +73,11 @@ export interface ClusterGroupHost {
 
 /** A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`. */
 export interface ClusterGroupHostOptions {
-  /** The UID of the cluster. */
+  /** The UID of the host cluster. */
   uid: string | Pick<Cluster, 'metadata'>;
   /** The ingress hostname, such as `*.dev.example.com`. */
   ingress_host?: string | undefined;
-  /** The ingress port. */
+  /** The port of the host cluster's ingress. */
   ingress_port?: number | undefined;
   /** The external IP addresses of the load balancer. */
   external_ips?: Many<string> | undefined;
@@ -91,13 +91,13 @@ export interface ClusterGroupHostOptions {
 
 /** The resource limits for a virtual cluster. Mirrors `v1ClusterGroupLimitConfig`. */
 export interface ClusterGroupLimits {
-  /** The CPU limit, in millicores. */
+  /** The CPU limit for each virtual cluster, in millicores. */
   cpu_milli_core: number;
-  /** The memory limit, in MiB. */
+  /** The memory limit for each virtual cluster, in MiB. */
   memory_mib: number;
   /** The oversubscription of the host clusters, in percent. */
   over_subscription: number;
-  /** The storage limit, in GiB. */
+  /** The storage limit for each virtual cluster, in GiB. */
   storage_gib: number;
 }
 
@@ -181,7 +181,7 @@ export interface ClusterGroupSummary {
   readonly uid: string;
 }
 
-/** The specification in a cluster group summary. Mirrors `v1ClusterGroupSummarySpec`. */
+/** The settings of a cluster group, as shown in a summary of the group. Mirrors `v1ClusterGroupSummarySpec`. */
 export interface ClusterGroupSummarySpec {
   /** The profiles that are applied to virtual clusters in the group. */
   profiles: ProfileSummary[];

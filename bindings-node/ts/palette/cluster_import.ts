@@ -16,11 +16,11 @@ export type ImportMode = (typeof ImportMode)[keyof typeof ImportMode];
  * `v1SpectroGenericClusterImportEntity`.
  */
 export interface ImportOptions {
-  /** The annotations of the cluster. */
+  /** The annotations to set on the imported cluster. */
   annotations?: Record<string, string> | undefined;
   /** The labels of the cluster. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The name of the cluster. */
+  /** The name to give the imported cluster in Palette. */
   name: string;
   /** The level of access that Palette has. Default: Palette manages the cluster. */
   mode?: ImportMode | undefined;

@@ -50,7 +50,7 @@ export interface LogRequest {
 
 /** The cluster and log file of a log collection request. Mirrors `v1ClusterLogFetcherSpec`. */
 export interface LogRequestSpec {
-  /** The UID of the cluster. */
+  /** The UID of the cluster whose logs are collected. */
   cluster_uid: string;
   /** The collected log file. */
   file: string;

@@ -39,9 +39,9 @@ export type DeploymentType = (typeof DeploymentType)[keyof typeof DeploymentType
  * A newer server may return other values.
  */
 export const HostEndpointType = {
-  /** Exposed through an ingress. */
+  /** The host cluster exposes its virtual clusters through an ingress. */
   Ingress: 'Ingress',
-  /** Exposed through a load balancer. */
+  /** The host cluster exposes its virtual clusters through a load balancer. */
   LoadBalancer: 'LoadBalancer',
 } as const;
 export type HostEndpointType = (typeof HostEndpointType)[keyof typeof HostEndpointType];
@@ -52,9 +52,9 @@ export type HostEndpointType = (typeof HostEndpointType)[keyof typeof HostEndpoi
  * A newer server may return other values.
  */
 export const RoleKind = {
-  /** A namespaced role. */
+  /** A Kubernetes Role, which applies in one namespace. */
   Role: 'Role',
-  /** A cluster-wide role. */
+  /** A Kubernetes ClusterRole, which is not tied to a namespace. */
   ClusterRole: 'ClusterRole',
 } as const;
 export type RoleKind = (typeof RoleKind)[keyof typeof RoleKind];
@@ -79,9 +79,9 @@ export type SubjectType = (typeof SubjectType)[keyof typeof SubjectType];
  * `v1SearchFilterSummarySpec`.
  */
 export interface ClusterFilter {
-  /** Only results with exactly this name. */
+  /** Only clusters with exactly this name. */
   name?: string;
-  /** Only results whose name contains this text. */
+  /** Only clusters whose name contains this text. */
   name_contains?: string;
   /** Only clusters of this cloud type, such as `maas`. */
   cloud?: string;
@@ -141,7 +141,7 @@ export interface ClusterOptions {
   control_plane_health_check_timeout?: string | undefined;
   /** Whether to update worker pools in parallel. Default: one pool at a time. */
   update_worker_pools_in_parallel?: boolean | undefined;
-  /** The time zone, such as `Europe/Berlin`. */
+  /** The cluster's time zone, such as `Europe/Berlin`. */
   timezone?: string | undefined;
   /** Whether Palette's management of the cluster is paused. */
   pause?: boolean | undefined;
@@ -151,9 +151,9 @@ export interface ClusterOptions {
   location?: Location | undefined;
   /** The settings for hosting virtual clusters on this cluster. */
   host_cluster?: HostClusterOptions | undefined;
-  /** The OpenShift or HyperShift settings. */
+  /** The cluster's OpenShift or HyperShift settings. */
   hyper_shift?: HyperShiftOptions | undefined;
-  /** The resource quotas for namespaces. */
+  /** The resource quotas for the cluster's namespaces. */
   namespaces?: Many<NamespaceOptions> | undefined;
   /** The Kubernetes role bindings to create on the cluster. */
   rbacs?: Many<RbacOptions> | undefined;
@@ -167,9 +167,9 @@ export interface HostClusterOptions {
   enabled?: boolean | undefined;
   /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type?: HostEndpointType | undefined;
-  /** The ingress hostname. */
+  /** The hostname of the ingress that exposes the virtual clusters. */
   ingress_host?: string | undefined;
-  /** The ingress port. */
+  /** The port of the ingress that exposes the virtual clusters. */
   ingress_port?: number | undefined;
   /** The external IP addresses of the load balancer. */
   external_ips?: Many<string> | undefined;
@@ -193,17 +193,17 @@ export interface HyperShiftOptions {
 
 /** The geographic location of a cluster. Mirrors `v1ClusterLocation`. */
 export interface Location {
-  /** The country code. */
+  /** The code of the country where the cluster is located. */
   country_code?: string | undefined;
-  /** The country name. */
+  /** The name of the country where the cluster is located. */
   country_name?: string | undefined;
-  /** The region code. */
+  /** The code of the geographic region where the cluster is located. */
   region_code?: string | undefined;
-  /** The region name. */
+  /** The name of the geographic region where the cluster is located. */
   region_name?: string | undefined;
-  /** The latitude, in degrees. */
+  /** The latitude of the cluster's location, in degrees. */
   latitude?: number | undefined;
-  /** The longitude, in degrees. */
+  /** The longitude of the cluster's location, in degrees. */
   longitude?: number | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -213,13 +213,13 @@ export interface Location {
 export interface NamespaceOptions {
   /** The namespace name, or a regular expression if `is_regex` is set. */
   name: string;
-  /** Whether the name is a regular expression. */
+  /** Whether the namespace's name is a regular expression. */
   is_regex?: boolean | undefined;
-  /** Maximum number of CPU cores. */
+  /** Maximum number of CPU cores that the namespace can use. */
   cpu_cores?: number | undefined;
-  /** Maximum memory, in MiB. */
+  /** Maximum memory that the namespace can use, in MiB. */
   memory_mib?: number | undefined;
-  /** Maximum number of GPUs. -1 means no limit. */
+  /** Maximum number of GPUs that the namespace can use. -1 means no limit. */
   gpu_limit?: number | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -255,7 +255,7 @@ export interface RoleBindingOptions {
   namespace?: string | undefined;
   /** The kind of role: `Role` or `ClusterRole`. */
   role_kind?: RoleKind | undefined;
-  /** The role's name. */
+  /** The name of the Kubernetes role to grant. */
   role_name?: string | undefined;
   /** The users, groups and service accounts that are granted the role. */
   subjects?: Many<SubjectOptions> | undefined;

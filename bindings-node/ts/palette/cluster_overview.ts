@@ -38,31 +38,31 @@ export interface CloudConfigSummary {
 
 /** A cloud infrastructure cost, split into compute and storage. Mirrors `v1CloudCost`. */
 export interface CloudCost {
-  /** The compute cost, per hour. */
+  /** The cluster's compute cost per hour. */
   compute: number;
-  /** The storage cost, per hour. */
+  /** The cluster's storage cost per hour. */
   storage: number;
-  /** The total cost, per hour. */
+  /** The cluster's total cloud cost per hour. */
   total: number;
 }
 
 /** The geographic location in a cluster summary. Mirrors `v1ClusterMetaSpecLocation`. */
 export interface ClusterCoordinates {
-  /** Latitude and longitude, in degrees. */
+  /** The cluster's latitude and longitude, in degrees. */
   coordinates: number[];
-  /** The country code. */
+  /** The code of the country where the cluster is located. */
   country_code: string;
-  /** The country name. */
+  /** The name of the country where the cluster is located. */
   country_name: string;
-  /** The region code. */
+  /** The code of the geographic region where the cluster is located. */
   region_code: string;
-  /** The region name. */
+  /** The name of the geographic region where the cluster is located. */
   region_name: string;
 }
 
 /** The FIPS compliance of a cluster or profile. Mirrors `v1ClusterFips`. */
 export interface ClusterFips {
-  /** The level of FIPS compliance. */
+  /** The cluster's level of FIPS compliance. */
   mode: FipsMode | null;
 }
 
@@ -78,9 +78,9 @@ export interface ClusterImport {
 
 /** The CPU and memory usage of a cluster. Mirrors `v1SpectroClusterMetrics`. */
 export interface ClusterMetrics {
-  /** The CPU usage. */
+  /** The cluster's CPU usage. */
   cpu: ResourceMetrics | null;
-  /** The memory usage. */
+  /** The cluster's memory usage. */
   memory: ResourceMetrics | null;
 }
 
@@ -240,7 +240,7 @@ export interface HostClusterSummary {
 
 /** The Kubernetes version of a cluster and the availability of its kubeconfigs. Mirrors `v1KubeMeta`. */
 export interface KubeMeta {
-  /** The Kubernetes version. */
+  /** The cluster's Kubernetes version. */
   kubernetes_version: string;
   /** Whether the admin kubeconfig is available. */
   has_kube_config: boolean;
@@ -252,7 +252,7 @@ export interface KubeMeta {
 
 /** The pause status of a virtual cluster. Mirrors `v1LifecycleStatus`. */
 export interface LifecycleStatus {
-  /** A human-readable message with details. */
+  /** A human-readable message about the cluster's lifecycle status. */
   message: string;
   /** The lifecycle state: `Pausing`, `Paused`, `Resuming`, `Running` or `Error`. */
   state: string;
@@ -260,11 +260,11 @@ export interface LifecycleStatus {
 
 /** A summary of a node pool. Mirrors `v1MachinePoolMeta`. */
 export interface NodePoolSummary {
-  /** Whether this is the control plane pool. */
+  /** Whether the node pool is the cluster's control plane. */
   is_control_plane: boolean;
-  /** The desired number of nodes. */
+  /** The desired number of nodes in the pool. */
   size: number;
-  /** The number of healthy nodes. */
+  /** The number of healthy nodes in the pool. */
   healthy: number;
   /** The number of nodes in maintenance mode. */
   maintenance_mode: number;
@@ -278,9 +278,9 @@ export interface NodePoolSummary {
 
 /** A summary of a profile that is attached to a cluster. Mirrors `v1ClusterProfileTemplateMeta`. */
 export interface ProfileSummary {
-  /** The UID of the profile. */
+  /** The UID of the cluster profile. */
   uid: string;
-  /** The name of the profile. */
+  /** The name of the cluster profile. */
   name: string;
   /** The profile type, such as `cluster`, `infra` or `add-on`. */
   kind: string;
@@ -298,9 +298,9 @@ export interface ProfileSummary {
 
 /** The cost of a resource. Mirrors `v1ResourceCost`. */
 export interface ResourceCost {
-  /** The cloud infrastructure cost. */
+  /** The cost of the cluster's cloud infrastructure. */
   cloud: CloudCost | null;
-  /** The total cost, per hour. */
+  /** The cluster's total cost per hour. */
   total: number;
 }
 
@@ -308,15 +308,15 @@ export interface ResourceCost {
 export interface ResourceMetrics {
   /** When the metrics were last updated. */
   last_updated_time: string | null;
-  /** The total of the resource limits. */
+  /** The sum of the Kubernetes CPU or memory limits in the cluster. */
   limit: number;
-  /** The total of the resource requests. */
+  /** The sum of the Kubernetes CPU or memory requests in the cluster. */
   request: number;
-  /** The total capacity. */
+  /** The cluster's total CPU or memory capacity, in `unit`. */
   total: number;
-  /** The unit of the values. */
+  /** The unit in which the CPU or memory figures are given. */
   unit: string;
-  /** The amount in use. */
+  /** The amount of CPU or memory in use, in `unit`. */
   usage: number;
 }
 

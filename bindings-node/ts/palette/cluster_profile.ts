@@ -30,7 +30,7 @@ export const ProfileType = {
   Cluster: 'cluster',
   /** An infrastructure profile, with the OS, Kubernetes, network and storage layers. */
   Infra: 'infra',
-  /** An add-on profile. */
+  /** A profile that adds applications or services to a cluster. */
   AddOn: 'add-on',
   /** A profile that Palette itself uses. */
   System: 'system',
@@ -43,13 +43,13 @@ export type ProfileType = (typeof ProfileType)[keyof typeof ProfileType];
  * A newer server may return other values.
  */
 export const Scope = {
-  /** The whole Palette installation. */
+  /** The scope that covers the whole Palette installation. */
   System: 'system',
-  /** The tenant, across all of its projects. */
+  /** The scope that covers the tenant and all of its projects. */
   Tenant: 'tenant',
-  /** A single project. */
+  /** The scope that covers a single project. */
   Project: 'project',
-  /** Individual resources. */
+  /** The scope that covers individual resources. */
   Resource: 'resource',
 } as const;
 export type Scope = (typeof Scope)[keyof typeof Scope];
@@ -62,7 +62,7 @@ export interface BulkDeletion {
   failures: DeletionFailure[];
   /** Whether the deletion succeeded. */
   is_succeeded: boolean;
-  /** A human-readable message with details. */
+  /** A human-readable message about the result of the bulk deletion. */
   message: string;
 }
 
@@ -91,17 +91,17 @@ export interface ClusterProfile {
 
 /** A filter for listing cluster profiles. Mirrors `v1ClusterProfileFilterSpec`. */
 export interface ClusterProfileFilter {
-  /** Only results with exactly this name. */
+  /** Only cluster profiles with exactly this name. */
   name?: string;
-  /** Only results whose name contains this text. */
+  /** Only cluster profiles whose name contains this text. */
   name_contains?: string;
   /** Only profiles with exactly this version. */
   version?: string;
-  /** Only results for these cloud types, such as `maas`. */
+  /** Only cluster profiles for these cloud types, such as `maas`. */
   clouds?: Many<string>;
   /** Only profiles of these types. */
   kinds?: Many<ProfileType>;
-  /** Only results that have one of these tags. */
+  /** Only cluster profiles that have one of these tags. */
   tags?: Many<string>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -153,7 +153,7 @@ export interface ClusterProfileSpec {
   versions: ClusterProfileVersion[];
   /** The published content, which clusters use. */
   published: ClusterProfileTemplate | null;
-  /** The unpublished draft. */
+  /** The unpublished draft of the cluster profile. */
   draft: ClusterProfileTemplate | null;
 }
 
@@ -243,9 +243,9 @@ export interface CopyProfileOptions {
 export interface DeletionFailure {
   /** The reason why the resource was not deleted. */
   message: string;
-  /** The name of the resource. */
+  /** The name of the resource that could not be deleted. */
   name: string;
-  /** The UID of the resource. */
+  /** The UID of the resource that could not be deleted. */
   uid: string;
 }
 
@@ -271,7 +271,7 @@ export interface ManifestContent {
 
 /** The draft and published content of a manifest. Mirrors `v1ManifestSpec`. */
 export interface ManifestSpec {
-  /** The unpublished draft. */
+  /** The unpublished draft of the manifest. */
   draft: ManifestContent | null;
   /** The published content, which clusters use. */
   published: ManifestContent | null;
@@ -332,7 +332,7 @@ export interface ProfilePackOptions {
   manifests?: Many<NewManifestOptions> | undefined;
   /** The name of the pack, such as `kubernetes`. */
   name: string;
-  /** The UID of the registry. */
+  /** The UID of the registry that provides the pack. */
   registry_uid?: string | undefined;
   /** The version tag, such as `1.30.x`. A tag can point to newer versions over time. */
   tag?: string | undefined;
@@ -350,9 +350,9 @@ export interface ProfilePackOptions {
 export interface ProfilePacks {
   /** The number of packs that were deleted from their registry. */
   deleted: number;
-  /** The number of deprecated packs. */
+  /** The number of deprecated packs in the profile. */
   deprecated: number;
-  /** The number of disabled packs. */
+  /** The number of disabled packs in the profile. */
   disabled: number;
 }
 
@@ -379,7 +379,7 @@ export interface UpdateClusterProfile {
 
 /** The value of a profile variable on a cluster. Mirrors `v1SpectroClusterVariable`. */
 export interface Variable {
-  /** The name of the variable. */
+  /** The name of the profile variable. */
   name: string;
   /** The value of the variable on this cluster. */
   value?: string | undefined;

@@ -12,9 +12,9 @@ import type { OsPatchPolicy } from './policy.js';
  * A newer server may return other values.
  */
 export const ComponentUpgrades = {
-  /** Automatic upgrades are paused. */
+  /** Automatic upgrades of Palette's components are paused. */
   Locked: 'lock',
-  /** Automatic upgrades are enabled. */
+  /** Automatic upgrades of Palette's components are enabled. */
   Unlocked: 'unlock',
 } as const;
 export type ComponentUpgrades = (typeof ComponentUpgrades)[keyof typeof ComponentUpgrades];
@@ -36,7 +36,7 @@ export interface ClusterConfig {
   host_cluster: HostClusterConfig | null;
   /** The settings for hybrid node pools, whose nodes are provided by other clusters. */
   hybrid: HybridConfig | null;
-  /** The OpenShift or HyperShift settings. */
+  /** The cluster's OpenShift or HyperShift settings. */
   hyper_shift: HyperShift | null;
   /** Shows whether Palette's management of the cluster is paused. */
   lifecycle: LifecycleConfig | null;
@@ -52,15 +52,15 @@ export interface ClusterConfig {
 
 /** The geographic location of a cluster. Mirrors `v1ClusterLocation`. */
 export interface ClusterLocation {
-  /** The country code. */
+  /** The code of the country where the cluster is located. */
   country_code: string;
-  /** The country name. */
+  /** The name of the country where the cluster is located. */
   country_name: string;
-  /** The latitude and longitude. */
+  /** The cluster's latitude and longitude. */
   coordinates: Coordinates | null;
-  /** The region code. */
+  /** The code of the geographic region where the cluster is located. */
   region_code: string;
-  /** The region name. */
+  /** The name of the geographic region where the cluster is located. */
   region_name: string;
 }
 
@@ -95,7 +95,7 @@ export interface ClusterSettings {
   control_plane_health_check_timeout?: string | undefined;
   /** The settings for hosting virtual clusters on this cluster. */
   host_cluster?: HostClusterOptions | undefined;
-  /** The OpenShift or HyperShift settings. */
+  /** The cluster's OpenShift or HyperShift settings. */
   hyper_shift?: HyperShiftOptions | undefined;
   /** Whether Palette's management of the cluster is paused. */
   pause?: boolean | undefined;
@@ -103,9 +103,9 @@ export interface ClusterSettings {
   location?: Location | undefined;
   /** The OS patching schedule for the nodes. */
   os_patch_policy?: OsPatchPolicy | undefined;
-  /** The resource quotas for namespaces. */
+  /** The resource quotas for the cluster's namespaces. */
   namespaces?: Many<NamespaceOptions> | undefined;
-  /** The Kubernetes role bindings. */
+  /** The cluster's Kubernetes role bindings. */
   rbacs?: Many<RbacOptions> | undefined;
   /** The time zone, such as `Europe/Berlin`. */
   timezone?: string | undefined;
@@ -117,9 +117,9 @@ export interface ClusterSettings {
 
 /** A geographic position, as latitude and longitude. Mirrors `v1GeolocationLatlong`. */
 export interface Coordinates {
-  /** The latitude, in degrees. */
+  /** The latitude of the cluster's location, in degrees. */
   latitude: number;
-  /** The longitude, in degrees. */
+  /** The longitude of the cluster's location, in degrees. */
   longitude: number;
 }
 
@@ -147,9 +147,9 @@ export interface HostClusterEndpoint {
 
 /** The ingress or load balancer settings that expose virtual clusters. Mirrors `v1HostClusterEndpointConfig`. */
 export interface HostClusterEndpointConfig {
-  /** The ingress settings. */
+  /** The settings of the ingress that exposes virtual clusters. */
   ingress: Ingress | null;
-  /** The load balancer settings. */
+  /** The settings of the load balancer that exposes virtual clusters. */
   load_balancer: LoadBalancer | null;
 }
 
@@ -181,9 +181,9 @@ export interface HyperShift {
 
 /** An ingress that exposes virtual clusters. Mirrors `v1IngressConfig`. */
 export interface Ingress {
-  /** The ingress hostname. */
+  /** The hostname of the ingress that exposes virtual clusters. */
   host: string;
-  /** The ingress port. */
+  /** The port of the ingress that exposes virtual clusters. */
   port: number;
 }
 

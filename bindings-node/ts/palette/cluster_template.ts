@@ -13,9 +13,9 @@ import type { Metadata, Reference } from './metadata.js';
  * A newer server may return other values.
  */
 export const AssignStrategy = {
-  /** All clusters share one value. */
+  /** All of the template's clusters use the same value for the variable. */
   All: 'all',
-  /** Each cluster has its own value. */
+  /** Each of the template's clusters has its own value for the variable. */
   Cluster: 'cluster',
 } as const;
 export type AssignStrategy = (typeof AssignStrategy)[keyof typeof AssignStrategy];
@@ -75,17 +75,17 @@ export interface ClusterTemplate {
 
 /** A filter for listing cluster templates. Mirrors `v1ClusterTemplatesFilterSpec`. */
 export interface ClusterTemplateFilter {
-  /** Only results with exactly this name. */
+  /** Only cluster templates with exactly this name. */
   name?: string;
-  /** Only results whose name contains this text. */
+  /** Only cluster templates whose name contains this text. */
   name_contains?: string;
-  /** Only results for these cloud types, such as `maas`. */
+  /** Only cluster templates for these cloud types, such as `maas`. */
   clouds?: Many<Cloud>;
   /** Only templates that use the policy with this UID. */
   policy_uid?: string;
   /** Only templates in the project with this UID. */
   project_uid?: string;
-  /** Only results that have one of these tags. */
+  /** Only cluster templates that have one of these tags. */
   tags?: Many<string>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -127,7 +127,7 @@ export interface ClusterTemplateStatus {
   cluster_status_counts: TemplateProgress | null;
   /** The number of variables with and without a value. */
   cluster_variables: TemplateVariables | null;
-  /** The next maintenance window. */
+  /** The template's next maintenance window. */
   maintenance: TemplateMaintenance | null;
   /** The rollout state: `Pending`, `Applied`, `Failed` or `PartiallyApplied`. */
   state: string;
@@ -147,7 +147,10 @@ export interface ClusterTemplateSummary {
   readonly uid: string;
 }
 
-/** The specification in a cluster template summary. Mirrors `v1ClusterTemplateSummarySpec`. */
+/**
+ * The settings of a cluster template, as shown in a summary of the template. Mirrors
+ * `v1ClusterTemplateSummarySpec`.
+ */
 export interface ClusterTemplateSummarySpec {
   /** The cloud type, such as `maas` or `all`. */
   cloud_type: Cloud | null;
@@ -165,7 +168,7 @@ export interface ClusterTemplateSummaryStatus {
 
 /** The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`. */
 export interface ProfileClusterValues {
-  /** The UID of the profile. */
+  /** The UID of the cluster profile. */
   uid: string | Pick<ClusterProfile, 'metadata'>;
   /** The variables of the profile. */
   variables?: Many<VariableClusterValues> | undefined;
@@ -175,27 +178,27 @@ export interface ProfileClusterValues {
 
 /** A cluster that uses a cluster template. Mirrors `v1ClusterTemplateSpcRef`. */
 export interface TemplateCluster {
-  /** The UID of the cluster. */
+  /** The UID of a cluster that uses the template. */
   cluster_uid: string;
-  /** The name of the cluster. */
+  /** The name of a cluster that uses the template. */
   name: string;
 }
 
 /** The name and UID of a cluster that uses a template. Mirrors `v1ClusterTemplateSpectroClusterMeta`. */
 export interface TemplateClusterName {
-  /** The name of the cluster. */
+  /** The name of a cluster that uses the template. */
   name: string;
-  /** The UID of the project. */
+  /** The UID of the cluster's project. */
   project_uid: string;
-  /** The UID of the cluster. */
+  /** The UID of a cluster that uses the template. */
   uid: string;
 }
 
 /** The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`. */
 export interface TemplateClusterValue {
-  /** The UID of the cluster. */
+  /** The UID of the cluster that the variable's value applies to. */
   uid: string;
-  /** The value of the variable. */
+  /** The variable's value for this cluster. */
   value: string;
 }
 
@@ -231,7 +234,7 @@ export interface TemplatePoliciesOptions {
 export interface TemplatePolicy {
   /** The kind of policy, such as `maintenance`. */
   kind: string;
-  /** The UID of the policy. */
+  /** The UID of the policy that the template uses. */
   uid: string;
 }
 
@@ -239,7 +242,7 @@ export interface TemplatePolicy {
 export interface TemplatePolicyOptions {
   /** The kind of policy: `maintenance`. */
   kind?: string | undefined;
-  /** The UID of the policy. */
+  /** The UID of the policy that the template uses. */
   uid: string | Pick<MaintenancePolicy, 'metadata'>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -247,7 +250,7 @@ export interface TemplatePolicyOptions {
 
 /** A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`. */
 export interface TemplateProfile {
-  /** The UID of the profile. */
+  /** The UID of the cluster profile. */
   uid: string;
   /** The variables of the profile. */
   variables: TemplateVariable[];
@@ -255,7 +258,7 @@ export interface TemplateProfile {
 
 /** A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`. */
 export interface TemplateProfileOptions {
-  /** The UID of the profile. */
+  /** The UID of the cluster profile. */
   uid: string | Pick<ClusterProfile, 'metadata'>;
   /** The variables of the profile. */
   variables?: Many<TemplateVariableOptions> | undefined;
@@ -289,9 +292,9 @@ export interface TemplateProgressClusters {
 
 /** The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`. */
 export interface TemplateValueOptions {
-  /** The UID of the cluster. */
+  /** The UID of the cluster that the variable's value applies to. */
   uid: string | Pick<Cluster, 'metadata'>;
-  /** The value of the variable. */
+  /** The variable's value for this cluster. */
   value: string;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -301,7 +304,7 @@ export interface TemplateValueOptions {
 export interface TemplateVariable {
   /** Whether all clusters share one value or each cluster has its own. */
   assign_strategy: AssignStrategy | null;
-  /** The value for each cluster. */
+  /** The variable's value for each cluster. */
   clusters: TemplateClusterValue[];
   /** The name of the variable. */
   name: string;
@@ -313,7 +316,7 @@ export interface TemplateVariable {
 export interface TemplateVariableOptions {
   /** Whether all clusters share one value or each cluster has its own. */
   assign_strategy?: AssignStrategy | undefined;
-  /** The value for each cluster. */
+  /** The variable's value for each cluster. */
   clusters?: Many<TemplateValueOptions> | undefined;
   /** The name of the variable. */
   name: string;
@@ -333,7 +336,7 @@ export interface TemplateVariables {
 
 /** The per-cluster values for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`. */
 export interface VariableClusterValues {
-  /** The value for each cluster. */
+  /** The variable's value for each cluster. */
   clusters?: Many<TemplateValueOptions> | undefined;
   /** The name of the variable. */
   name: string;

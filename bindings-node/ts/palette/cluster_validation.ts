@@ -6,6 +6,6 @@ export interface ClusterProblem {
   subject: string;
   /** A short machine-readable code for the problem. */
   code: string;
-  /** A human-readable message with details. */
+  /** A human-readable description of the problem with the cluster. */
   message: string;
 }

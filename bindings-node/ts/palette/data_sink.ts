@@ -10,7 +10,7 @@ import type { Metadata } from './metadata.js';
  * A newer server may return other values.
  */
 export const AuditSinkType = {
-  /** AWS CloudWatch. */
+  /** Sends audit logs to AWS CloudWatch. */
   CloudWatch: 'cloudwatch',
 } as const;
 export type AuditSinkType = (typeof AuditSinkType)[keyof typeof AuditSinkType];
@@ -19,7 +19,7 @@ export type AuditSinkType = (typeof AuditSinkType)[keyof typeof AuditSinkType];
 export interface AuditSink {
   /** The AWS CloudWatch log that receives the audit log. */
   cloud_watch: CloudWatch | null;
-  /** The type of the destination. */
+  /** The type of service that receives the audit logs. */
   kind: AuditSinkType | null;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: AuditSinkType | null;
@@ -27,25 +27,25 @@ export interface AuditSink {
 
 /** An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`. */
 export interface CloudWatch {
-  /** The AWS credentials. */
+  /** The AWS credentials for writing to CloudWatch. */
   credentials: AwsAccount | null;
-  /** The CloudWatch log group. */
+  /** The CloudWatch log group that receives the audit logs. */
   group: string;
-  /** The AWS region. */
+  /** The AWS region of the CloudWatch log group. */
   region: string;
-  /** The CloudWatch log stream. */
+  /** The CloudWatch log stream that receives the audit logs. */
   stream: string;
 }
 
 /** An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`. */
 export interface CloudWatchOptions {
-  /** The AWS credentials. */
+  /** The AWS credentials for writing to CloudWatch. */
   credentials: AwsCredentials;
-  /** The CloudWatch log group. */
+  /** The CloudWatch log group that receives the audit logs. */
   group: string;
-  /** The AWS region. */
+  /** The AWS region of the CloudWatch log group. */
   region: string;
-  /** The CloudWatch log stream. */
+  /** The CloudWatch log stream that receives the audit logs. */
   stream?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

@@ -28,9 +28,9 @@ export interface EcrRegistryCheck {
   base_content_path?: string | undefined;
   /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest?: boolean | undefined;
-  /** The AWS credentials. */
+  /** The AWS credentials for accessing the ECR registry. */
   credentials?: AwsCredentials | undefined;
-  /** The default AWS region. */
+  /** The default AWS region of the ECR registry. */
   default_region?: string | undefined;
   /** The endpoint URL of the registry. */
   endpoint: string;
@@ -68,9 +68,9 @@ export interface EcrRegistryOptions {
   base_content_path?: string | undefined;
   /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest?: boolean | undefined;
-  /** The AWS credentials. */
+  /** The AWS credentials for accessing the ECR registry. */
   credentials?: AwsCredentials | undefined;
-  /** The default AWS region. */
+  /** The default AWS region of the ECR registry. */
   default_region?: string | undefined;
   /** The endpoint URL of the registry. */
   endpoint: string;
@@ -102,9 +102,9 @@ export interface EcrRegistrySpec {
   base_content_path: string;
   /** Whether the registry contains the manifest of Spectro Cloud's packs. */
   contains_spectro_manifest: boolean;
-  /** The AWS credentials. */
+  /** The AWS credentials for accessing the ECR registry. */
   credentials: AwsAccount | null;
-  /** The default AWS region. */
+  /** The default AWS region of the ECR registry. */
   default_region: string;
   /** The endpoint URL of the registry. */
   endpoint: string;

@@ -6,11 +6,11 @@ import type { Metadata, Reference } from './metadata.js';
 export interface Event {
   /** The event's metadata, including its name, UID and timestamp. */
   metadata: Metadata;
-  /** The severity, as a free-form string. */
+  /** The event's severity, as a free-form string. */
   severity: string;
   /** A short machine-readable reason for the event. */
   reason: string;
-  /** A human-readable message with details. */
+  /** A human-readable description of the event. */
   message: string;
   /** The object that the event is about. */
   involved_object: Reference | null;

@@ -2,9 +2,9 @@
 
 /** The user or system component that requested an operation. Mirrors `v1ClusterFeatureActor`. */
 export interface Actor {
-  /** The type of actor: `user` or `system`. */
+  /** The type of actor that started the operation: `user` or `system`. */
   actor_type: string;
-  /** The UID of the actor. */
+  /** The UID of the user or service that started the operation. */
   uid: string;
 }
 

@@ -6,9 +6,9 @@
  * A newer server may return other values.
  */
 export const NonFipsMode = {
-  /** Non-FIPS use is allowed. */
+  /** Components that are not FIPS-compliant are allowed. */
   Enabled: 'nonFipsEnabled',
-  /** Non-FIPS use is not allowed. */
+  /** Components that are not FIPS-compliant are not allowed. */
   Disabled: 'nonFipsDisabled',
 } as const;
 export type NonFipsMode = (typeof NonFipsMode)[keyof typeof NonFipsMode];
@@ -37,6 +37,6 @@ export interface FipsSettings {
 
 /** The non-FIPS setting for one category of features. Mirrors `v1NonFipsConfig`. */
 export interface NonFipsSetting {
-  /** Whether non-FIPS use is allowed. */
+  /** Whether components that are not FIPS-compliant are allowed. */
   mode: NonFipsMode | null;
 }

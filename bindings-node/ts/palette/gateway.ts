@@ -40,7 +40,7 @@ export interface GatewayAccountOptions {
 
 /** The configuration of the cluster that a gateway runs on. Mirrors `v1OverlordMaasCloudConfig`. */
 export interface GatewayConfigOptions {
-  /** The MAAS DNS domain. */
+  /** The MAAS DNS domain of the gateway's machines. */
   domain: string;
   /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;

@@ -6,7 +6,7 @@ import type { Reference } from './metadata.js';
 export interface Health {
   /** The health state: `Healthy` or `UnHealthy`, in varying capitalization. Absent during provisioning. */
   state: string;
-  /** The problems that affect health. */
+  /** The problems that affect the cluster's health. */
   conditions: HealthCondition[];
   /** When the Palette agent last sent a heartbeat. */
   last_heart_beat_timestamp: string | null;
@@ -16,9 +16,9 @@ export interface Health {
 
 /** A problem that affects the health of a cluster or gateway. Mirrors `v1SpectroClusterHealthCondition`. */
 export interface HealthCondition {
-  /** The type of the problem. */
+  /** The type of the health problem. */
   kind: string;
-  /** A human-readable message with details. */
+  /** A human-readable description of the health problem. */
   message: string;
   /** The object that has the problem. */
   related_object: Reference | null;

@@ -52,7 +52,7 @@ export interface IpPoolOptions {
 export interface IpPoolSpec {
   /** The address range and network settings of the pool. */
   pool: IpRange | null;
-  /** The UID of the gateway. */
+  /** The UID of the Private Cloud Gateway that owns the IP pool. */
   gateway_uid: string;
   /** Whether the IP pool is restricted to a single cluster. */
   restrict_to_single_cluster: boolean;
@@ -60,11 +60,11 @@ export interface IpPoolSpec {
 
 /** The allocated and available addresses of an IP pool. Mirrors `v1IpPoolStatus`. */
 export interface IpPoolStatus {
-  /** The IP addresses that are allocated. */
+  /** The IP addresses that are allocated from the IP pool. */
   allotted_ips: string[];
   /** The UIDs of the clusters that use the pool. */
   associated_clusters: string[];
-  /** The IP addresses that are available. */
+  /** The IP addresses that are still available in the IP pool. */
   available_ips: string[];
   /** Whether the pool is in use. */
   in_use: boolean;

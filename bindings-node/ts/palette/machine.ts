@@ -53,7 +53,7 @@ export interface Machine {
 
 /** An IP address of a machine. Mirrors `v1MachineAddress`. */
 export interface MachineAddress {
-  /** The IP address. */
+  /** An IP address of the machine. */
   address: string;
   /** The address type: `InternalIP` or `ExternalIP`. */
   kind: string;
@@ -80,7 +80,7 @@ export interface MachineFilter {
 export interface MachineHealth {
   /** The health state of the node, as a free-form string from Palette. */
   state: string;
-  /** The node's conditions. */
+  /** The Kubernetes conditions of the node. */
   conditions: MachineHealthCondition[];
   /** When the node last sent a heartbeat. */
   last_heart_beat_timestamp: string | null;
@@ -94,7 +94,7 @@ export interface MachineHealthCondition {
   status: string;
   /** A short machine-readable reason for the condition. */
   reason: string;
-  /** A human-readable message with details. */
+  /** A human-readable message about the node's health condition. */
   message: string;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
@@ -102,7 +102,7 @@ export interface MachineHealthCondition {
 
 /** A network interface of a machine. Mirrors `v1MaasNic`. */
 export interface MachineNic {
-  /** The index of the interface. */
+  /** The index of the machine's network interface. */
   index: number;
   /** The private IP addresses of the interface. */
   private_ips: string[];
@@ -140,16 +140,16 @@ export interface MachineStatus {
 
 /** The status of a cordon or uncordon operation on a node. Mirrors `v1MachineMaintenanceStatus`. */
 export interface MaintenanceStatus {
-  /** The operation: `cordon` or `uncordon`. */
+  /** The maintenance operation on the node: `cordon` or `uncordon`. */
   action: string;
   /** The state of the operation: `Initiated`, `InProgress`, `Completed` or `Failed`. */
   state: string;
-  /** A human-readable message with details. */
+  /** A human-readable message about the node's maintenance status. */
   message: string;
 }
 
 /** The UIDs of the machines in one node pool. Mirrors `v1MachineUids`. */
 export interface PoolMachines {
-  /** The UIDs of the machines. */
+  /** The UIDs of the machines in the node pool. */
   uids: string[];
 }

@@ -17,11 +17,11 @@ export interface MaintenancePolicy {
 
 /** A filter for listing maintenance policies. Mirrors `v1SpcPolicyFilterSpec`. */
 export interface MaintenancePolicyFilter {
-  /** Only results with exactly this name. */
+  /** Only maintenance policies with exactly this name. */
   name?: string;
-  /** Only results whose name contains this text. */
+  /** Only maintenance policies whose name contains this text. */
   name_contains?: string;
-  /** Only results that have one of these tags. */
+  /** Only maintenance policies that have one of these tags. */
   tags?: Many<string>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

@@ -14,7 +14,7 @@ export interface Condition {
   status: string;
   /** A short machine-readable reason for the condition. */
   reason: string;
-  /** A human-readable message with details. */
+  /** A human-readable message about the status condition. */
   message: string;
   /** When the condition was last checked. */
   last_probe_time: string | null;

@@ -9,7 +9,7 @@ import type { ResourceStatus } from './rbac.js';
 export interface GpuLimit {
   /** Maximum number of GPUs. -1 means no limit. */
   limit: number;
-  /** The GPU vendor. */
+  /** The vendor of the GPUs that the limit applies to. */
   provider: string;
 }
 
@@ -40,11 +40,11 @@ export interface NamespaceLimits {
 
 /** The CPU, memory and GPU limits for a namespace. Mirrors `v1ClusterNamespaceResourceAllocation`. */
 export interface NamespaceResources {
-  /** Maximum number of CPU cores. */
+  /** Maximum number of CPU cores that the namespace can use. */
   cpu_cores: number;
-  /** The GPU limit. */
+  /** The limit on the GPUs that the namespace can use. */
   gpu: GpuLimit | null;
-  /** Maximum memory, in MiB. */
+  /** Maximum memory that the namespace can use, in MiB. */
   memory_mib: number;
 }
 
@@ -54,7 +54,7 @@ export interface NamespaceSpec {
   is_regex: boolean;
   /** The resource that the namespace belongs to. */
   related_object: Reference | null;
-  /** The CPU, memory and GPU limits. */
+  /** The namespace's CPU, memory and GPU limits. */
   resources: NamespaceResources | null;
 }
 

@@ -63,11 +63,11 @@ export type UpdateStrategyType = (typeof UpdateStrategyType)[keyof typeof Update
 
 /** The minimum CPU, memory and disk that a machine must have. Mirrors `v1MaasInstanceType`. */
 export interface InstanceType {
-  /** Minimum number of CPU cores. */
+  /** Minimum number of CPU cores in each machine. */
   min_cpu: number | null;
-  /** Minimum memory, in MiB. */
+  /** Minimum memory of each machine, in MiB. */
   min_memory_mib: number | null;
-  /** Minimum disk size, in GiB. */
+  /** Minimum disk size of each machine, in GiB. */
   min_disk_gib: number | null;
 }
 
@@ -77,7 +77,7 @@ export interface NetworkAddresses {
   gateway: string;
   /** The DNS servers for the nodes. */
   nameserver: NameServers | null;
-  /** The IP address ranges. */
+  /** The IP address ranges of the pool's network. */
   pools: IpRange[];
   /** The network prefix length, such as 24. */
   prefix: number;
@@ -92,7 +92,7 @@ export interface NetworkAddresses {
 export interface NodePool {
   /** The name of the node pool. Unique within the cluster. */
   name: string;
-  /** The desired number of nodes. */
+  /** The desired number of nodes in the pool. */
   size: number;
   /** Minimum number of nodes when autoscaling. */
   min_size: number | null;
@@ -116,7 +116,7 @@ export interface NodePool {
   use_lxd_vm: boolean;
   /** The network settings, for nodes with static IP addresses. */
   network: NodePoolNetwork | null;
-  /** The rolling update strategy. */
+  /** The pool's rolling update strategy. */
   update_strategy: UpdateStrategy | null;
   /** How long a new node must be ready before the next node is replaced, in seconds. */
   node_repave_interval: number | null;
@@ -142,19 +142,19 @@ export interface NodePool {
 
 /** The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfig`. */
 export interface NodePoolNetwork {
-  /** The network's name. */
+  /** The name of the network that the pool's nodes use. */
   network_name: string;
   /** The IP pool that provides the addresses. */
   parent_pool_ref: Reference | null;
   /** Whether nodes get static IP addresses. */
   static_ip: boolean;
-  /** The address ranges and network settings. */
+  /** The IP address ranges and network settings for the pool's nodes. */
   ip_pool: NetworkAddresses | null;
 }
 
 /** The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfigEntity`. */
 export interface NodePoolNetworkOptions {
-  /** The network's name. */
+  /** The name of the network that the pool's nodes use. */
   name: string;
   /** The UID of the gateway's IP pool that provides the addresses. */
   ip_pool_uid?: string | undefined;
@@ -175,7 +175,7 @@ export interface NodePoolNetworkOptions {
 export interface NodePoolOptions {
   /** The name of the node pool. Unique within the cluster. */
   name: string;
-  /** The number of nodes. Required. */
+  /** The number of nodes in the pool. Required. */
   size?: number | undefined;
   /** Minimum number of nodes when autoscaling. */
   min_size?: number | undefined;
@@ -270,7 +270,7 @@ export interface TaintOptions {
 
 /** The rolling update strategy of a node pool, with its limits. Mirrors `v1UpdateStrategy`. */
 export interface UpdateStrategy {
-  /** The strategy: Expand First, Contract First or custom. */
+  /** The rolling update strategy: Expand First, Contract First or custom. */
   kind: UpdateStrategyType | null;
   /** Maximum number or percentage of extra nodes during an update. `Custom` strategy only. */
   max_surge: string | null;

@@ -9,15 +9,15 @@ import type { Metadata, Reference } from './metadata.js';
  * A newer server may return other values.
  */
 export const NotificationActionType = {
-  /** Update the packs. */
+  /** The notification asks you to update packs. */
   UpdatePacks: 'NotifyActionPacksUpdate',
-  /** Update a cluster profile. */
+  /** The notification asks you to update a cluster profile. */
   UpdateProfile: 'NotifyActionClusterProfileUpdate',
-  /** Synchronize a pack registry. */
+  /** The notification asks you to synchronize a pack registry. */
   UpdateRegistry: 'NotifyActionPackRegistryUpdate',
-  /** Update a cluster. */
+  /** The notification asks you to update a cluster. */
   UpdateCluster: 'NotifyActionClusterUpdate',
-  /** No action is needed. */
+  /** The notification needs no action. */
   None: 'NotifyActionNone',
 } as const;
 export type NotificationActionType = (typeof NotificationActionType)[keyof typeof NotificationActionType];
@@ -47,7 +47,7 @@ export interface Notification {
   related_object: Reference | null;
   /** The component that reported the notification. */
   source: NotificationSource | null;
-  /** The subject of the notification. */
+  /** The type of update that the notification announces. */
   kind: NotificationType | null;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: NotificationType | null;

@@ -37,7 +37,7 @@ export const PackType = {
   Helm: 'helm',
   /** A set of raw Kubernetes manifests. */
   Manifest: 'manifest',
-  /** An OCI artifact. */
+  /** A pack that is stored as an OCI artifact. */
   Oci: 'oci',
 } as const;
 export type PackType = (typeof PackType)[keyof typeof PackType];
@@ -101,7 +101,7 @@ export interface Pack {
   display_name: string;
   /** The URL of the pack's logo. */
   logo_url: string;
-  /** The add-on subcategory. */
+  /** The subcategory of an add-on pack. */
   addon_sub_type: string;
   /** The cloud types that the pack supports, such as `maas` or `all`. */
   cloud_types: string[];
@@ -119,7 +119,7 @@ export interface Pack {
 export interface PackDependency {
   /** The profile layer that the pack provides, such as `os`, `k8s` or `cni`. */
   layer: string;
-  /** The name of the dependency. */
+  /** The name of the pack that is required as a dependency. */
   name: string;
   /** Whether the dependency is read-only. */
   read_only: boolean;
@@ -143,7 +143,7 @@ export interface PackFamily {
 
 /** The details of a pack and the registries that provide it. Mirrors `v1PackMetadataSpec`. */
 export interface PackFamilySpec {
-  /** The add-on subcategory. */
+  /** The subcategory of an add-on pack. */
   addon_sub_type: string;
   /** The add-on category, such as `monitoring`. */
   addon_type: string;
@@ -167,21 +167,21 @@ export interface PackFamilySpec {
 
 /** The schema of one field in a pack's values. Mirrors `v1PackSchema`. */
 export interface PackField {
-  /** The expected format of the value. */
+  /** The expected format of the pack field's value. */
   format: string;
   /** Hints that help users fill in the field. */
   hints: string[];
-  /** The allowed values. */
+  /** The values that the pack field allows. */
   list_options: string[];
-  /** The name of the field. */
+  /** The name of the pack field. */
   name: string;
   /** Whether the field is read-only. */
   readonly: boolean;
-  /** A regular expression that the value must match. */
+  /** A regular expression that the pack field's value must match. */
   regex: string;
-  /** Whether a value is required. */
+  /** Whether the pack field requires a value. */
   required: boolean;
-  /** The data type of the value. */
+  /** The data type of the pack field's value. */
   kind: string;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
@@ -212,11 +212,11 @@ export interface PackInRegistry {
   latest_version: string;
   /** The URL of the pack's logo. */
   logo_url: string;
-  /** The registry's name. */
+  /** The name of the registry that provides the pack. */
   name: string;
   /** The scope that owns the registry, such as `tenant` or `system`. */
   scope: string;
-  /** The UID of the registry. */
+  /** The UID of the registry that provides the pack. */
   uid: string;
 }
 
@@ -246,7 +246,7 @@ export interface PackParameter {
   format: string;
   /** Whether the parameter is hidden in the Palette console. */
   hidden: boolean;
-  /** The allowed values. */
+  /** The values that the pack parameter allows. */
   list_options: string[];
   /** The name of the parameter. */
   name: string;
@@ -272,7 +272,7 @@ export interface PackParameter {
 export interface PackParameterChoice {
   /** The packs that this choice depends on. */
   dependencies: PackDependency[];
-  /** A description of the choice. */
+  /** A description of this choice for the pack parameter. */
   description: string;
   /** The display name of the choice. */
   label: string;
@@ -294,7 +294,7 @@ export interface PackPreset {
   display_name: string;
   /** The preset group. Only one preset in each group can be selected. */
   group: string;
-  /** The name of the preset. */
+  /** The name of the pack preset. */
   name: string;
   /** The keys that the preset removes from the values. */
   remove: string[];
@@ -308,7 +308,7 @@ export interface PackReference {
   logo_url: string;
   /** The name of the pack. */
   name: string;
-  /** The UID of the registry. */
+  /** The UID of the registry that provides the pack. */
   registry_uid: string;
   /** The UID of the pack. */
   uid: string;
@@ -318,9 +318,9 @@ export interface PackReference {
 
 /** A filter for searching packs. Mirrors `v1PackFilterSpec`. */
 export interface PackSearch {
-  /** Only results with exactly this name. */
+  /** Only packs with exactly this name. */
   name?: string;
-  /** Only results whose name contains this text. */
+  /** Only packs whose name contains this text. */
   name_contains?: string;
   /** Only packs whose display name contains this text. */
   display_name_contains?: string;
@@ -328,7 +328,7 @@ export interface PackSearch {
   layers?: Many<PackLayer>;
   /** Only packs of these types, such as Helm charts. */
   kinds?: Many<PackType>;
-  /** Only results for these cloud types, such as `maas`. */
+  /** Only packs for these cloud types, such as `maas`. */
   clouds?: Many<string>;
   /** Only packs in the registries with these UIDs. */
   registry_uids?: Many<string>;
@@ -350,11 +350,11 @@ export interface PackSearch {
 export interface PackTag {
   /** The group that the pack belongs to. */
   group: string;
-  /** The UID of the pack. */
+  /** The UID of the pack version that the tag refers to. */
   pack_uid: string;
   /** The broader tags that include this version, such as `1.30.x`. */
   parent_tags: string[];
-  /** The version tag. */
+  /** The pack's version tag. */
   tag: string;
   /** The pack version that the tag refers to. */
   version: string;
@@ -413,7 +413,7 @@ export interface PackVersion {
 export interface PackVersionFilter {
   /** Only versions for this cloud type, such as `maas`. */
   cloud?: string;
-  /** Only versions for this layer. */
+  /** Only pack versions for this profile layer. */
   layer?: PackLayer;
   /** Only versions in these states, separated by commas. */
   states?: string;
@@ -423,7 +423,7 @@ export interface PackVersionFilter {
 
 /** All versions of a pack in a registry, with their values. Mirrors `v1PackTagEntity`. */
 export interface PackVersions {
-  /** The add-on subcategory. */
+  /** The subcategory of an add-on pack. */
   addon_sub_type: string;
   /** The add-on category, such as `monitoring`. */
   addon_type: string;
@@ -439,7 +439,7 @@ export interface PackVersions {
   name: string;
   /** The values of each version of the pack. */
   pack_values: PackValues[];
-  /** The UID of the registry. */
+  /** The UID of the registry that provides the pack. */
   registry_uid: string;
   /** The available versions of the pack. */
   tags: PackTag[];

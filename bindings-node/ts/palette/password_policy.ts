@@ -14,13 +14,13 @@ export interface PasswordPolicy {
   min_length: number;
   /** Maximum password length. */
   max_length: number;
-  /** Minimum number of uppercase letters. */
+  /** Minimum number of uppercase letters in a password. */
   min_uppercase: number;
-  /** Minimum number of lowercase letters. */
+  /** Minimum number of lowercase letters in a password. */
   min_lowercase: number;
-  /** Minimum number of digits. */
+  /** Minimum number of digits in a password. */
   min_digits: number;
-  /** Minimum number of special characters. */
+  /** Minimum number of special characters in a password. */
   min_special: number;
   /** When the password policy was created. */
   creation_timestamp: string | null;
@@ -43,13 +43,13 @@ export interface PasswordPolicyOptions {
   min_length?: number | undefined;
   /** Maximum password length. */
   max_length?: number | undefined;
-  /** Minimum number of uppercase letters. */
+  /** Minimum number of uppercase letters in a password. */
   min_uppercase?: number | undefined;
-  /** Minimum number of lowercase letters. */
+  /** Minimum number of lowercase letters in a password. */
   min_lowercase?: number | undefined;
-  /** Minimum number of digits. */
+  /** Minimum number of digits in a password. */
   min_digits?: number | undefined;
-  /** Minimum number of special characters. */
+  /** Minimum number of special characters in a password. */
   min_special?: number | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

@@ -9,11 +9,11 @@ import type { BackupLocation } from './backup_location.js';
  * A newer server may return other values.
  */
 export const ClusterResourceMode = {
-  /** Include all cluster-scoped resources. */
+  /** Include all cluster-scoped Kubernetes resources. */
   Always: 'Always',
   /** Include only the cluster-scoped resources that the selected namespaces refer to. */
   Auto: 'Auto',
-  /** Include no cluster-scoped resources. */
+  /** Include no cluster-scoped Kubernetes resources. */
   Never: 'Never',
 } as const;
 export type ClusterResourceMode = (typeof ClusterResourceMode)[keyof typeof ClusterResourceMode];

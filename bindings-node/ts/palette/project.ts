@@ -17,15 +17,15 @@ export interface Alert {
 
 /** An alert channel: the recipients of an alert and the delivery method. Mirrors `v1Channel`. */
 export interface AlertChannel {
-  /** Whether all users are notified. */
+  /** Whether the alert channel notifies all users. */
   alert_all_users: boolean;
   /** The user who created the channel. */
   created_by: string;
   /** The webhook request that delivers the alert. */
   http: AlertRequest | null;
-  /** The recipients, such as email addresses. */
+  /** The recipients of the alert, such as email addresses. */
   identifiers: string[];
-  /** Whether the channel is active. */
+  /** Whether the alert channel is active. */
   is_active: boolean;
   /** The delivery status of the most recent alert. */
   status: AlertStatus;
@@ -43,9 +43,9 @@ export interface AlertRequest {
   body: string;
   /** The HTTP headers of the webhook request. */
   headers: Record<string, string>;
-  /** The HTTP method. */
+  /** The HTTP method used to call the alert webhook. */
   method: string;
-  /** The webhook URL. */
+  /** The URL of the webhook that receives the alerts. */
   url: string;
 }
 
@@ -53,9 +53,9 @@ export interface AlertRequest {
 export interface AlertStatus {
   /** Whether the alert was delivered. */
   is_succeeded: boolean;
-  /** A human-readable message with details. */
+  /** A human-readable message about the alert's delivery. */
   message: string;
-  /** When delivery was attempted. */
+  /** When Palette tried to deliver the alert. */
   time: string | null;
 }
 
@@ -86,9 +86,9 @@ export interface Project {
 
 /** The progress of the cleanup when a project is being deleted. Mirrors `v1ProjectCleanUpStatus`. */
 export interface ProjectCleanUp {
-  /** The resources that have been deleted so far. */
+  /** The resources that the project's cleanup has deleted so far. */
   cleaned_resources: string[];
-  /** A human-readable message with details. */
+  /** A human-readable message about the project's cleanup. */
   message: string;
   /** The state of the cleanup, as a free-form string from Palette. */
   state: string;
@@ -116,7 +116,7 @@ export interface ProjectOptions {
   labels?: Record<string, string> | undefined;
   /** The name of the project. */
   name: string;
-  /** The UID of the logo. */
+  /** The UID of the project's logo. */
   logo_uid?: string | undefined;
   /** The teams in the project and their roles. */
   teams?: Many<TeamRolesOptions> | undefined;
@@ -148,7 +148,7 @@ export interface ProjectStatus {
 
 /** The roles of a team in a project. Mirrors `v1TeamRoleMap`. */
 export interface TeamRoles {
-  /** The UIDs of the roles. */
+  /** The UIDs of the team's roles in the project. */
   roles: string[];
   /** The UID of the team. */
   team_uid: string;
@@ -156,7 +156,7 @@ export interface TeamRoles {
 
 /** The roles of a team in a project. Mirrors `v1TeamRoleMap`. */
 export interface TeamRolesOptions {
-  /** The UIDs of the roles. */
+  /** The UIDs of the team's roles in the project. */
   roles?: Many<string> | undefined;
   /** The UID of the team. */
   team_uid: string | Pick<Team, 'metadata'>;
@@ -166,7 +166,7 @@ export interface TeamRolesOptions {
 
 /** The roles of a user in a project. Mirrors `v1UserRoleMap`. */
 export interface UserRolesInProject {
-  /** The UIDs of the roles. */
+  /** The UIDs of the user's roles in the project. */
   roles: string[];
   /** The UID of the user. */
   user_uid: string;
@@ -174,7 +174,7 @@ export interface UserRolesInProject {
 
 /** The roles of a user in a project. Mirrors `v1UserRoleMap`. */
 export interface UserRolesOptions {
-  /** The UIDs of the roles. */
+  /** The UIDs of the user's roles in the project. */
   roles?: Many<string> | undefined;
   /** The UID of the user. */
   user_uid: string | Pick<UserAccount, 'metadata'>;

@@ -10,11 +10,11 @@ import type { NodePoolOptions } from './node_pool.js';
  * A newer server may return other values.
  */
 export const RatePeriod = {
-  /** The cost per hour. */
+  /** Report costs per hour. */
   Hour: 'hourly',
-  /** The cost per month. */
+  /** Report costs per month. */
   Month: 'monthly',
-  /** The cost per year. */
+  /** Report costs per year. */
   Year: 'yearly',
 } as const;
 export type RatePeriod = (typeof RatePeriod)[keyof typeof RatePeriod];
@@ -23,17 +23,17 @@ export type RatePeriod = (typeof RatePeriod)[keyof typeof RatePeriod];
 export interface CloudInstanceType {
   /** The category of the machine type. */
   category: string;
-  /** The price by operating system. */
+  /** The machine type's price for each operating system. */
   cost: InstanceCost | null;
-  /** The number of CPU cores. */
+  /** The number of CPU cores of the machine type. */
   cpu: number;
-  /** The number of GPUs. */
+  /** The number of GPUs of the machine type. */
   gpu: number;
-  /** Memory, in GiB. */
+  /** The memory of the machine type, in GiB. */
   memory: number;
   /** The zones in which the machine type is not available. */
   non_supported_zones: string[];
-  /** The price per hour. */
+  /** The machine type's price per hour. */
   price: number;
   /** The CPU architectures that the machine type supports. */
   supported_architectures: string[];
@@ -49,15 +49,15 @@ export interface CloudRate {
   compute: ComputeRate | null;
   /** The cost of each of the machine's disks. */
   storage: StorageRate[];
-  /** The total cost, per hour. */
+  /** The total compute and storage cost per hour. */
   total: number;
 }
 
 /** Machine and disk types with their prices. Mirrors `v1CloudResourceMetadata`. */
 export interface CloudResources {
-  /** The machine types by name. */
+  /** The cloud's machine types, keyed by name. */
   instance_types: Record<string, CloudInstanceType>;
-  /** The disk types by name. */
+  /** The cloud's disk types, keyed by name. */
   storage_types: Record<string, StorageType>;
 }
 
@@ -75,7 +75,7 @@ export interface ClusterRate {
 
 /** The cluster configuration to estimate the cost of. Mirrors `v1SpectroMaasClusterRateEntity`. */
 export interface ClusterRateOptions {
-  /** The MAAS DNS domain. */
+  /** The MAAS DNS domain of the cluster's machines. */
   domain: string;
   /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;
@@ -97,9 +97,9 @@ export interface ClusterRateOptions {
 
 /** The price of a machine type. Mirrors `v1ComputeRate`. */
 export interface ComputeRate {
-  /** The price per hour. */
+  /** The compute price per hour. */
   rate: number;
-  /** The machine type. */
+  /** The machine type that the price applies to. */
   kind: string;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
@@ -107,17 +107,17 @@ export interface ComputeRate {
 
 /** The price of a machine type. Mirrors `v1InstanceCost`. */
 export interface InstanceCost {
-  /** The price by operating system. */
+  /** The machine type's price for each operating system. */
   prices: InstancePrice[];
 }
 
 /** The price of a machine type with one operating system. Mirrors `v1InstancePrice`. */
 export interface InstancePrice {
-  /** The price on demand, per hour. */
+  /** The machine type's on-demand price per hour. */
   on_demand: number;
   /** The operating system that the price applies to. */
   os: string;
-  /** The price on the spot market, per hour. */
+  /** The machine type's spot price per hour. */
   spot: number;
 }
 
@@ -125,7 +125,7 @@ export interface InstancePrice {
 export interface NodePoolRate {
   /** The name of the node pool. */
   name: string;
-  /** The number of nodes. */
+  /** The number of nodes in the pool. */
   nodes: number;
   /** The estimated cost of one node. */
   rate: CloudRate | null;
@@ -143,7 +143,7 @@ export interface StorageCost {
 export interface StoragePrice {
   /** The upper usage limit of this price tier. */
   limit: string;
-  /** The price in this tier. */
+  /** The storage price in this pricing tier. */
   price: string;
 }
 
@@ -151,13 +151,13 @@ export interface StoragePrice {
 export interface StorageRate {
   /** The I/O operations per second (IOPS) of the disk. */
   iops: number;
-  /** The price per hour. */
+  /** The storage price per hour. */
   rate: number;
-  /** The size, in GB. */
+  /** The size of the disk, in GB. */
   size_gb: number;
   /** The throughput of the disk. */
   throughput: number;
-  /** The disk type. */
+  /** The disk type that the price applies to. */
   kind: string;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
@@ -173,6 +173,6 @@ export interface StorageType {
   kind: string;
   /** The name of the disk type. */
   name: string;
-  /** The cost of throughput. */
+  /** The cost of disk throughput. */
   throughput_cost: StorageCost | null;
 }

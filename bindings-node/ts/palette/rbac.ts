@@ -38,7 +38,7 @@ export interface RbacsOptions {
 
 /** An error from applying a role binding or namespace quota. Mirrors `v1ClusterResourceError`. */
 export interface ResourceError {
-  /** A human-readable message with details. */
+  /** A human-readable description of the error. */
   message: string;
   /** The name of the resource that failed. */
   name: string;
@@ -48,7 +48,7 @@ export interface ResourceError {
 
 /** The result of applying role bindings or namespace quotas to a cluster. Mirrors `v1ClusterRbacStatus`. */
 export interface ResourceStatus {
-  /** The errors that occurred. */
+  /** The errors that occurred when Palette applied the resource. */
   errors: ResourceError[];
 }
 
@@ -70,13 +70,13 @@ export interface RoleBinding {
 export interface RoleReference {
   /** The kind of role: `Role` or `ClusterRole`. */
   kind: RoleKind | null;
-  /** The name of the role. */
+  /** The name of the Kubernetes role. */
   name: string;
 }
 
 /** A subject of a role binding: a user, group or service account. Mirrors `v1ClusterRbacSubjects`. */
 export interface Subject {
-  /** The name of the subject. */
+  /** The name of the user, group or service account that receives the role. */
   name: string;
   /** The namespace of the service account. */
   namespace: string;

@@ -8,11 +8,11 @@ import { type CallOptions, Calls, type List, type Secret } from '../calls.js';
  * A newer server may return other values.
  */
 export const RegistryAuthType = {
-  /** No authentication. */
+  /** The registry needs no authentication. */
   None: 'noAuth',
   /** Basic authentication with a username and password. */
   Basic: 'basic',
-  /** Token authentication. */
+  /** The registry authenticates requests with a token. */
   Token: 'token',
 } as const;
 export type RegistryAuthType = (typeof RegistryAuthType)[keyof typeof RegistryAuthType];
@@ -39,9 +39,9 @@ export interface RegistryAuth {
   password: string | null;
   /** The TLS settings for the connection. */
   tls: RegistryTls | null;
-  /** The token for token authentication. */
+  /** The access token, if the registry uses token authentication. */
   token: string | null;
-  /** The authentication method. */
+  /** The registry's authentication method. */
   kind: RegistryAuthType | null;
   /** The username for basic authentication. */
   username: string;
@@ -63,7 +63,7 @@ export interface RegistryAuthOptions {
   insecure_skip_verify?: boolean | undefined;
   /** The PEM-encoded client private key. */
   key?: string | Secret | undefined;
-  /** The token for token authentication. */
+  /** The access token, if the registry uses token authentication. */
   token?: string | Secret | undefined;
   /** The authentication method. Default: no authentication. */
   kind?: RegistryAuthType | undefined;
@@ -77,11 +77,11 @@ export interface RegistryAuthOptions {
 export interface RegistrySync {
   /** Whether Palette synchronizes (indexes) the registry's packs. */
   is_sync_supported: boolean;
-  /** When synchronization was last attempted. */
+  /** When Palette last tried to synchronize the registry. */
   last_run_time: string | null;
-  /** When synchronization last succeeded. */
+  /** When Palette last synchronized the registry successfully. */
   last_synced_time: string | null;
-  /** A human-readable message with details. */
+  /** A human-readable message about the registry's synchronization. */
   message: string;
   /** The state of the synchronization, as a free-form string from Palette. */
   state: string;

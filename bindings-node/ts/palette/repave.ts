@@ -22,11 +22,11 @@ export type RepaveState = (typeof RepaveState)[keyof typeof RepaveState];
 
 /** The difference between the current and target configuration of a pack. Mirrors `v1SpectroClusterPackDiff`. */
 export interface PackDifference {
-  /** The current pack. */
+  /** The pack before the change that causes the repave. */
   current: Pack | null;
-  /** The pack after the change. */
+  /** The pack after the change that causes the repave. */
   target: Pack | null;
-  /** The configuration keys whose values differ. */
+  /** The keys of the pack values that the change modifies. */
   diff_config_keys: string[];
 }
 
@@ -59,7 +59,7 @@ export interface RepaveCheck {
 export interface RepaveReason {
   /** A short machine-readable code for the reason. */
   code: string;
-  /** A human-readable message with details. */
+  /** A human-readable reason for the repave. */
   message: string;
   /** The pack change that requires the repave. */
   pack: PackDifference | null;
@@ -71,7 +71,7 @@ export interface RepaveSpec {
   reasons: RepaveReason[];
   /** The source of the change that requires the repave. */
   source: string;
-  /** The UID of the cluster. */
+  /** The UID of the cluster to repave. */
   spectro_cluster_uid: string;
 }
 
@@ -79,7 +79,7 @@ export interface RepaveSpec {
 export interface RepaveStatus {
   /** The approval state of the repave. */
   state: RepaveState | null;
-  /** A human-readable message with details. */
+  /** A human-readable message about the repave's status. */
   message: string;
   /** When the state of the repave last changed. */
   repave_transition_time: string | null;

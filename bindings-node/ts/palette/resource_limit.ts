@@ -65,7 +65,7 @@ export interface ResourceLimit {
   kind: LimitedResource | null;
   /** The display name of the resource kind. */
   label: string;
-  /** Maximum number of resources of this kind. */
+  /** Maximum number of resources of the type that `kind` names. */
   limit: number;
   /** The highest limit that can be set. */
   max_limit: number;
@@ -75,7 +75,7 @@ export interface ResourceLimit {
 export interface ResourceLimitOptions {
   /** The kind of resource that the limit applies to. */
   kind: LimitedResource;
-  /** Maximum number of resources of this kind. */
+  /** Maximum number of resources of the type that `kind` names. */
   limit: number;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

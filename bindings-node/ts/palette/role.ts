@@ -32,11 +32,11 @@ export interface Permission {
 export interface ProjectRoles {
   /** The roles that are inherited from teams. */
   inherited_roles: Reference[];
-  /** The project's name. */
+  /** The name of the project in which the roles apply. */
   name: string;
-  /** The assigned roles. */
+  /** The roles that are assigned in the project. */
   roles: Reference[];
-  /** The UID of the project. */
+  /** The UID of the project in which the roles apply. */
   uid: string;
 }
 
@@ -57,7 +57,7 @@ export interface ResourceRoles {
   filter_refs: Reference[];
   /** The projects that the roles apply to. */
   project_uids: Reference[];
-  /** The assigned roles. */
+  /** The roles that are assigned for the matching resources. */
   roles: Reference[];
   /** The UID of the role assignment. */
   uid: string;
@@ -72,7 +72,7 @@ export interface ResourceRolesOptions {
   filter_uids?: Many<string> | undefined;
   /** The UIDs of the projects that the roles apply to. */
   project_uids?: Many<string> | undefined;
-  /** The UIDs of the roles. */
+  /** The UIDs of the roles to assign for the matching resources. */
   roles?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -112,7 +112,7 @@ export interface RoleOptions {
   labels?: Record<string, string> | undefined;
   /** The name of the role. */
   name: string;
-  /** The permissions, such as `cluster.create`. */
+  /** The permissions that the role grants, such as `cluster.create`. */
   permissions?: Many<string> | undefined;
   /** The scope that the role applies to. */
   scope?: Scope | undefined;
@@ -124,7 +124,7 @@ export interface RoleOptions {
 
 /** The permissions and scope of a role. Mirrors `v1RoleSpec`. */
 export interface RoleSpec {
-  /** The permissions, such as `cluster.create`. */
+  /** The permissions that the role grants, such as `cluster.create`. */
   permissions: string[];
   /** The scope that the role applies to. */
   scope: Scope | null;
@@ -142,9 +142,9 @@ export interface RoleStatus {
 
 /** The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`. */
 export interface RolesInProject {
-  /** The UID of the project. */
+  /** The UID of the project in which the roles apply. */
   project_uid: string | Pick<Project, 'metadata'>;
-  /** The UIDs of the roles. */
+  /** The UIDs of the roles to assign in the project. */
   roles?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

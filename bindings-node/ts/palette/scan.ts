@@ -85,7 +85,7 @@ export interface ScanSchedule {
 
 /** The schedule for each type of compliance scan on a cluster. Mirrors `v1ClusterComplianceScanSpec`. */
 export interface ScanScheduleSpec {
-  /** The UID of the cluster. */
+  /** The UID of the cluster to scan. */
   cluster_uid: string;
   /** The scheduled scans, keyed by type: `kube-bench`, `kube-hunter` or `sonobuoy`. */
   scans: Record<string, ScheduledScan>;

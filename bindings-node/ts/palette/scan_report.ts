@@ -5,7 +5,7 @@ import type { Metadata, Reference } from './metadata.js';
 
 /** The result of one kube-bench check. Mirrors `v1KubeBenchLog`. */
 export interface KubeBenchFinding {
-  /** A description of the finding. */
+  /** A description of the kube-bench check. */
   description: string;
   /** The result that the check expects. */
   expected: string;
@@ -13,7 +13,7 @@ export interface KubeBenchFinding {
   remediation: string;
   /** The result of the check: `PASS`, `FAIL`, `WARN` or `INFO`. */
   state: string;
-  /** The ID of the test. */
+  /** The ID of the kube-bench check. */
   test_id: string;
   /** The actual value that the check found. */
   value: string;
@@ -23,15 +23,15 @@ export interface KubeBenchFinding {
 export interface KubeBenchNode {
   /** The number of checks that failed. */
   failed: number;
-  /** The number of informational checks. */
+  /** The number of kube-bench checks whose result is informational. */
   info: number;
-  /** The result of each check. */
+  /** The result of each kube-bench check on the node. */
   findings: KubeBenchFinding[];
-  /** The name of the node. */
+  /** The name of the scanned node. */
   name: string;
   /** The number of checks that passed. */
   passed: number;
-  /** When the results were recorded. */
+  /** When the scan results were recorded. */
   time: string | null;
   /** The type of the kube-bench report. */
   kind: string;
@@ -59,7 +59,7 @@ export interface KubeBenchReport {
 export interface KubeBenchStatus {
   /** The user or system component that made the request. */
   actor: Actor | null;
-  /** A human-readable message with details. */
+  /** A human-readable message about the kube-bench scan's status. */
   message: string;
   /** The kube-bench results for each node. */
   nodes: Record<string, KubeBenchNode>;
@@ -83,7 +83,7 @@ export interface KubeHunterCounts {
 
 /** A vulnerability that kube-hunter found. Mirrors `v1KubeHunterLog`. */
 export interface KubeHunterFinding {
-  /** A description of the finding. */
+  /** A description of the vulnerability. */
   description: string;
   /** The evidence for the vulnerability. */
   evidence: string;
@@ -91,7 +91,7 @@ export interface KubeHunterFinding {
   reference: string;
   /** The severity, as a free-form string. */
   severity: string;
-  /** The ID of the test. */
+  /** The ID of the kube-hunter test that found the vulnerability. */
   test_id: string;
   /** The name of the vulnerability. */
   vulnerability: string;
@@ -99,9 +99,9 @@ export interface KubeHunterFinding {
 
 /** The kube-hunter results for one scanned location. Mirrors `v1KubeHunterReport`. */
 export interface KubeHunterNode {
-  /** The vulnerabilities that were found. */
+  /** The vulnerabilities that kube-hunter found. */
   findings: KubeHunterFinding[];
-  /** When the results were recorded. */
+  /** When the scan results were recorded. */
   time: string | null;
   /** The number of vulnerabilities, by severity. */
   counts: KubeHunterCounts | null;
@@ -125,7 +125,7 @@ export interface KubeHunterReport {
 export interface KubeHunterStatus {
   /** The user or system component that made the request. */
   actor: Actor | null;
-  /** A human-readable message with details. */
+  /** A human-readable message about the kube-hunter scan's status. */
   message: string;
   /** The kube-hunter results for each scanned location. */
   nodes: Record<string, KubeHunterNode>;
@@ -139,7 +139,7 @@ export interface KubeHunterStatus {
 
 /** The cluster and scan type of a report. Mirrors `v1ClusterComplianceScanLogSpec`. */
 export interface ScanReportSpec {
-  /** The UID of the cluster. */
+  /** The UID of the scanned cluster. */
   cluster_uid: string;
   /** The type of scan, such as `kube-bench`. */
   driver_type: string;
@@ -167,11 +167,11 @@ export interface ScanTime {
 
 /** The result of one conformance test. Mirrors `v1SonobuoyLog`. */
 export interface SonobuoyFinding {
-  /** A description of the finding. */
+  /** A description of the Sonobuoy test. */
   description: string;
-  /** A human-readable message with details. */
+  /** A human-readable message about the Sonobuoy test's result. */
   message: string;
-  /** The output of the test. */
+  /** The output of the Sonobuoy test. */
   output: string;
   /** The file path of the test. */
   path: string;
@@ -183,17 +183,17 @@ export interface SonobuoyFinding {
 export interface SonobuoyPlugin {
   /** The number of checks that failed. */
   failed: number;
-  /** The result of each check. */
+  /** The result of each test that the Sonobuoy plugin ran. */
   findings: SonobuoyFinding[];
   /** The node that the plugin ran on. */
   node: string;
   /** The number of checks that passed. */
   passed: number;
-  /** The name of the plugin. */
+  /** The name of the Sonobuoy plugin. */
   plugin: string;
-  /** The result, as a free-form string. */
+  /** The result of the Sonobuoy plugin, as a free-form string. */
   state: string;
-  /** The total number of tests. */
+  /** The total number of tests in the Sonobuoy plugin. */
   total: number;
 }
 
@@ -215,7 +215,7 @@ export interface SonobuoyReport {
 export interface SonobuoyStatus {
   /** The user or system component that made the request. */
   actor: Actor | null;
-  /** A human-readable message with details. */
+  /** A human-readable message about the Sonobuoy scan's status. */
   message: string;
   /** The results of each Sonobuoy plugin. */
   plugins: Record<string, SonobuoyPlugin>;
@@ -269,9 +269,9 @@ export interface SyftImage {
   has_sbom: boolean;
   /** The state of the scan, as a free-form string from Palette. */
   state: string;
-  /** When the results were recorded. */
+  /** When the scan results were recorded. */
   time: string | null;
-  /** The vulnerabilities that were found. */
+  /** The vulnerabilities that the scan found in the container image. */
   vulnerabilities: SyftVulnerability[];
   /** The number of vulnerabilities, by severity. */
   counts: SyftCounts | null;
@@ -279,21 +279,21 @@ export interface SyftImage {
 
 /** A container that runs a scanned image. Mirrors `v1SyftImageContext`. */
 export interface SyftImageContext {
-  /** The name of the container. */
+  /** The name of the container that runs the scanned image. */
   container_name: string;
-  /** The namespace of the pod. */
+  /** The namespace of the pod that runs the scanned image. */
   namespace: string;
-  /** The name of the pod. */
+  /** The name of the pod that runs the scanned image. */
   pod_name: string;
 }
 
 /** A software package in a container image. Mirrors `v1SyftDependency`. */
 export interface SyftPackage {
-  /** The name of the package. */
+  /** The name of the software package. */
   name: string;
-  /** The type of the package. */
+  /** The type of the software package. */
   kind: string;
-  /** The version of the package. */
+  /** The version of the software package. */
   version: string;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
@@ -319,7 +319,7 @@ export interface SyftStatus {
   actor: Actor | null;
   /** The backup location that stores the SBOMs. */
   location: Reference | null;
-  /** A human-readable message with details. */
+  /** A human-readable message about the Syft scan's status. */
   message: string;
   /** The results for each container image. */
   images: SyftImage[];

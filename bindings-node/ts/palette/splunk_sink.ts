@@ -9,20 +9,20 @@ import type { Metadata } from './metadata.js';
  * A newer server may return other values.
  */
 export const DeliveryStatus = {
-  /** The delivery succeeded. */
+  /** Palette sent the audit logs to Splunk. */
   Success: 'Success',
-  /** The delivery failed. */
+  /** Palette failed to send the audit logs to Splunk. */
   Failed: 'Failed',
 } as const;
 export type DeliveryStatus = (typeof DeliveryStatus)[keyof typeof DeliveryStatus];
 
 /** The status of audit log delivery to a sink. Mirrors `v1SinkSyncStatus`. */
 export interface SinkDelivery {
-  /** When delivery was last attempted. */
+  /** When Palette last tried to send audit logs to Splunk. */
   last_run_time: string | null;
-  /** When delivery last succeeded. */
+  /** When Palette last sent audit logs to Splunk successfully. */
   last_success_time: string | null;
-  /** The reason why delivery is failing. */
+  /** The reason why audit logs are failing to reach Splunk. */
   message: string;
   /** The result of the most recent delivery. */
   status: DeliveryStatus | null;
@@ -32,7 +32,7 @@ export interface SinkDelivery {
 export interface SplunkOptions {
   /** The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`. */
   hec_url: string;
-  /** The HTTP Event Collector token. */
+  /** The token for Splunk's HTTP Event Collector. */
   token: string | Secret;
   /** The Splunk index. Default: the token's default index. */
   index?: string | undefined;
@@ -80,7 +80,7 @@ export interface SplunkSinkSpec {
   source: string;
   /** The TLS settings for the connection. */
   tls: SplunkTls | null;
-  /** The HTTP Event Collector token. */
+  /** The token for Splunk's HTTP Event Collector. */
   token: string | null;
 }
 

@@ -37,7 +37,7 @@ export interface SshKeyOptions {
 
 /** A public SSH key. Mirrors `v1UserAssetSshSpec`. */
 export interface SshKeySpec {
-  /** The public key. */
+  /** The public SSH key. */
   public_key: string;
 }
 

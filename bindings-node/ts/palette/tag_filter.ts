@@ -33,7 +33,7 @@ export interface TagCondition {
   key: string;
   /** Whether to negate the condition. */
   negation: boolean;
-  /** The comparison operator. */
+  /** The operator that compares the tag with the condition's values. */
   operator: TagOperator | null;
   /** The tag values to compare against. */
   values: string[];
@@ -41,11 +41,11 @@ export interface TagCondition {
 
 /** A condition on a tag. Mirrors `v1TagFilterItem`. */
 export interface TagConditionOptions {
-  /** The tag's key. */
+  /** The tag key to test. */
   key: string;
   /** Whether to negate the condition. */
   negation?: boolean | undefined;
-  /** The comparison operator. */
+  /** The operator that compares the tag with the condition's values. */
   operator?: TagOperator | undefined;
   /** The tag values to compare against. The tag must have one of them. */
   values?: Many<string> | undefined;
@@ -57,7 +57,7 @@ export interface TagConditionOptions {
 export interface TagConditions {
   /** Whether all conditions must match (AND) or at least one (OR). */
   conjunction: Conjunction | null;
-  /** The tag conditions. */
+  /** The conditions that the filter tests a resource's tags against. */
   filters: TagCondition[];
 }
 
@@ -79,7 +79,7 @@ export interface TagFilterOptions {
   name: string;
   /** Whether all conditions must match (AND) or at least one (OR). */
   conjunction?: Conjunction | undefined;
-  /** The tag conditions. */
+  /** The conditions that the filter tests a resource's tags against. */
   conditions?: Many<TagConditionOptions> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

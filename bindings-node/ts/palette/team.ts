@@ -37,7 +37,7 @@ export interface TeamOptions {
   labels?: Record<string, string> | undefined;
   /** The name of the team. */
   name: string;
-  /** The UIDs of the roles. */
+  /** The UIDs of the team's roles. */
   roles?: Many<string> | undefined;
   /** The sources that the team originates from. */
   sources?: Many<string> | undefined;
@@ -49,7 +49,7 @@ export interface TeamOptions {
 
 /** The members and roles of a team. Mirrors `v1TeamSpec`. */
 export interface TeamSpec {
-  /** The UIDs of the roles. */
+  /** The UIDs of the team's roles. */
   roles: string[];
   /** The sources that the team originates from. */
   sources: string[];

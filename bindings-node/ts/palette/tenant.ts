@@ -16,7 +16,7 @@ import type { ResourceLimit, ResourceLimitOptions } from './resource_limit.js';
 export const AutomaticRoleBinding = {
   /** The setting has not been configured. */
   Unset: 'none',
-  /** Role bindings are created automatically. */
+  /** Palette creates cluster role bindings automatically. */
   Enabled: 'enabled',
   /** Role bindings are not created automatically. */
   Disabled: 'disabled',

@@ -15,7 +15,7 @@ export interface UpdateUser {
   first_name?: string | undefined;
   /** The user's last name. */
   last_name?: string | undefined;
-  /** The UIDs of the roles. */
+  /** The UIDs of the user's roles. */
   roles?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -25,9 +25,9 @@ export interface UpdateUser {
 export interface User {
   /** The UID of the user. */
   user_uid: string;
-  /** The UID of the tenant. */
+  /** The UID of the user's tenant. */
   tenant_uid: string;
-  /** The organization's name. */
+  /** The name of the user's organization. */
   org_name: string;
 }
 
@@ -53,7 +53,7 @@ export interface UserAccountSpec {
   first_name: string;
   /** The user's last name. */
   last_name: string;
-  /** The UIDs of the roles. */
+  /** The UIDs of the user's roles. */
   roles: string[];
 }
 
@@ -85,7 +85,7 @@ export interface UserFilter {
 export interface UserOptions {
   /** The name of the user. */
   name: string;
-  /** The user's email address. Palette sends the invitation there. */
+  /** The user's email address, to which Palette sends the invitation. */
   email: string;
   /** The user's first name. */
   first_name?: string | undefined;
@@ -93,7 +93,7 @@ export interface UserOptions {
   last_name?: string | undefined;
   /** The login method of the user. */
   login_mode?: string | undefined;
-  /** The UIDs of the roles. */
+  /** The UIDs of the user's roles. */
   roles?: Many<string> | undefined;
   /** The UIDs of the teams to add the user to. */
   teams?: Many<string> | undefined;
@@ -105,15 +105,15 @@ export interface UserOptions {
 export interface UserRoles {
   /** The roles that are inherited from teams. */
   inherited_roles: Reference[];
-  /** The assigned roles. */
+  /** The roles that are assigned to the user or team. */
   roles: Reference[];
 }
 
 /** A filter for searching users. Mirrors `v1UsersFilterSpec`. */
 export interface UserSearch {
-  /** Only results with exactly this name. */
+  /** Only users with exactly this name. */
   name?: string;
-  /** Only results whose name contains this text. */
+  /** Only users whose name contains this text. */
   name_contains?: string;
   /** Only the user with exactly this email address. */
   email?: string;
@@ -149,7 +149,7 @@ export interface UserSummarySpec {
   projects: Reference[];
   /** The number of projects that the user can access. */
   projects_count: number;
-  /** The assigned roles. */
+  /** The roles that are assigned to the user. */
   roles: Reference[];
   /** The teams that the user belongs to. */
   teams: Reference[];

@@ -9,21 +9,21 @@ import type { Variable } from './cluster_profile.js';
  * A newer server may return other values.
  */
 export const VariableFormat = {
-  /** A text string. */
+  /** The variable holds a text string. */
   Text: 'string',
-  /** A number. */
+  /** The variable holds a number. */
   Number: 'number',
-  /** `true` or `false`. */
+  /** The variable holds `true` or `false`. */
   Boolean: 'boolean',
-  /** An IPv4 address. */
+  /** The variable holds an IPv4 address. */
   Ipv4: 'ipv4',
-  /** An IPv4 CIDR. */
+  /** The variable holds an IPv4 CIDR. */
   Ipv4Cidr: 'ipv4cidr',
-  /** An IPv6 address. */
+  /** The variable holds an IPv6 address. */
   Ipv6: 'ipv6',
-  /** A version number. */
+  /** The variable holds a version number. */
   Version: 'version',
-  /** Base64-encoded data. */
+  /** The variable holds base64-encoded data. */
   Base64: 'base64',
 } as const;
 export type VariableFormat = (typeof VariableFormat)[keyof typeof VariableFormat];
@@ -34,11 +34,11 @@ export type VariableFormat = (typeof VariableFormat)[keyof typeof VariableFormat
  * A newer server may return other values.
  */
 export const VariableInput = {
-  /** A single-line text field. */
+  /** Users enter the variable's value in a single-line text field. */
   Text: 'text',
-  /** A dropdown list. */
+  /** Users select the variable's value from a dropdown list. */
   Dropdown: 'dropdown',
-  /** A multi-line text field. */
+  /** Users enter the variable's value in a multi-line text field. */
   Multiline: 'multiline',
 } as const;
 export type VariableInput = (typeof VariableInput)[keyof typeof VariableInput];
@@ -67,7 +67,7 @@ export interface ClusterVariable {
   options: VariableChoice[];
   /** A regular expression that the value must match. */
   regex: string;
-  /** Whether a value is required. */
+  /** Whether the variable requires a value. */
   required: boolean;
   /** The value on this cluster. Masked if the variable is sensitive. */
   value: string;
@@ -75,7 +75,7 @@ export interface ClusterVariable {
 
 /** The variables of one profile on a cluster. Mirrors `v1SpectroClusterVariables`. */
 export interface ClusterVariables {
-  /** The UID of the profile. */
+  /** The UID of the cluster profile that defines the variables. */
   profile_uid: string;
   /** The variables and their values on the cluster. */
   variables: ClusterVariable[];
@@ -83,7 +83,7 @@ export interface ClusterVariables {
 
 /** Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`. */
 export interface ProfileValuesOptions {
-  /** The UID of the profile. */
+  /** The UID of the cluster profile that defines the variables. */
   profile_uid: string;
   /** The variables and the values to set. */
   variables?: Many<Variable> | undefined;
@@ -115,7 +115,7 @@ export interface ProfileVariable {
   options: VariableChoice[];
   /** A regular expression that the value must match. */
   regex: string;
-  /** Whether a value is required. */
+  /** Whether the variable requires a value. */
   required: boolean;
 }
 
@@ -123,11 +123,11 @@ export interface ProfileVariable {
 export interface VariableChoice {
   /** Whether this is the default choice. */
   is_default: boolean;
-  /** A description of the choice. */
+  /** A description of this choice in the variable's dropdown list. */
   description: string;
   /** The display name of the choice. */
   label: string;
-  /** The value of the choice. */
+  /** The value that the variable takes if this choice is selected. */
   value: string;
 }
 
@@ -135,11 +135,11 @@ export interface VariableChoice {
 export interface VariableChoiceOptions {
   /** Whether this is the default choice. */
   is_default?: boolean | undefined;
-  /** A description of the choice. */
+  /** A description of this choice in the variable's dropdown list. */
   description?: string | undefined;
   /** The display name of the choice. */
   label?: string | undefined;
-  /** The value of the choice. */
+  /** The value that the variable takes if this choice is selected. */
   value: string;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -169,7 +169,7 @@ export interface VariableOptions {
   options?: Many<VariableChoiceOptions> | undefined;
   /** A regular expression that the value must match. */
   regex?: string | undefined;
-  /** Whether a value is required. */
+  /** Whether the variable requires a value. */
   required?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

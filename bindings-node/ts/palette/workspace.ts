@@ -10,9 +10,9 @@ import type { WorkspaceBackupConfig, WorkspaceBackupPolicy, WorkspaceBackups } f
 
 /** The allocated and used amounts of one resource. Mirrors `v1DashboardWorkspaceResourceAllocation`. */
 export interface AllocatedResource {
-  /** The amount that is allocated. */
+  /** The amount of CPU or memory that is allocated. */
   allocated: number;
-  /** The amount that is in use. */
+  /** The amount of CPU or memory that is in use. */
   used: number;
 }
 
@@ -54,21 +54,21 @@ export interface Workspace {
  * `v1ClusterGroupClusterRef`.
  */
 export interface WorkspaceCluster {
-  /** The UID of the cluster. */
+  /** The UID of a cluster in the workspace. */
   uid: string;
-  /** The cluster's name. */
+  /** The name of a cluster in the workspace. */
   name: string;
 }
 
 /** The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`. */
 export interface WorkspaceClusterLimits {
-  /** The UID of the cluster. */
+  /** The UID of the cluster that the resource limits apply to. */
   uid: string | Pick<Cluster, 'metadata'>;
-  /** Maximum number of CPU cores. */
+  /** Maximum number of CPU cores to use in this cluster. */
   cpu_cores?: number | undefined;
-  /** Maximum memory, in MiB. */
+  /** Maximum memory to use in this cluster, in MiB. */
   memory_mib?: number | undefined;
-  /** Maximum number of GPUs. */
+  /** Maximum number of GPUs to use in this cluster. */
   gpu_limit?: number | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -76,9 +76,9 @@ export interface WorkspaceClusterLimits {
 
 /** A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`. */
 export interface WorkspaceClusterOptions {
-  /** The UID of the cluster. */
+  /** The UID of a cluster in the workspace. */
   uid: string | Pick<Cluster, 'metadata'>;
-  /** The cluster's name. */
+  /** The name of a cluster in the workspace. */
   name?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -86,7 +86,7 @@ export interface WorkspaceClusterOptions {
 
 /** The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`. */
 export interface WorkspaceClusterResources {
-  /** The UID of the cluster. */
+  /** The UID of the cluster that the resource limits apply to. */
   cluster_uid: string;
   /** The CPU, memory and GPU limits. */
   resources: NamespaceResources | null;
@@ -94,9 +94,9 @@ export interface WorkspaceClusterResources {
 
 /** An error from applying a workspace resource to a cluster. Mirrors `v1WorkspaceError`. */
 export interface WorkspaceError {
-  /** The UID of the cluster. */
+  /** The UID of the cluster in which the error occurred. */
   cluster_uid: string;
-  /** A human-readable message with details. */
+  /** A human-readable description of the error. */
   message: string;
   /** The name of the resource that failed. */
   name: string;
@@ -106,7 +106,7 @@ export interface WorkspaceError {
 
 /** The container images that are not allowed in a namespace. Mirrors `v1WorkspaceNamespaceImage`. */
 export interface WorkspaceImages {
-  /** The denied images, such as `nginx:latest`. */
+  /** The container images that are not allowed to run, such as `nginx:latest`. */
   denied: string[];
 }
 
@@ -170,7 +170,7 @@ export interface WorkspaceOptions {
   clusters?: Many<WorkspaceClusterOptions> | undefined;
   /** The namespaces in the workspace. */
   namespaces?: Many<WorkspaceNamespaceOptions> | undefined;
-  /** The Kubernetes role bindings. */
+  /** The workspace's Kubernetes role bindings. */
   rbacs?: Many<RbacOptions> | undefined;
   /** The schedule and content of the workspace's backups. */
   backup_policy?: WorkspaceBackupPolicy | undefined;
@@ -202,7 +202,7 @@ export interface WorkspaceSpec {
   clusters: WorkspaceCluster[];
   /** The namespaces in the workspace. */
   namespaces: WorkspaceNamespace[];
-  /** The Kubernetes role bindings. */
+  /** The workspace's Kubernetes role bindings. */
   rbacs: Rbac[];
   /** The policies of the workspace, such as scheduled backups. */
   policies: WorkspacePolicies | null;
@@ -212,7 +212,7 @@ export interface WorkspaceSpec {
 
 /** The errors from applying a workspace to its clusters. Mirrors `v1WorkspaceStatus`. */
 export interface WorkspaceStatus {
-  /** The errors that occurred. */
+  /** The errors that occurred in the workspace's clusters. */
   errors: WorkspaceError[];
 }
 
@@ -238,19 +238,19 @@ export interface WorkspaceSummaryQuota {
 
 /** The CPU, memory and GPU limits in a workspace summary. Mirrors `v1DashboardWorkspaceQuotaResourceAllocation`. */
 export interface WorkspaceSummaryResources {
-  /** Maximum number of CPU cores. */
+  /** Maximum number of CPU cores that the workspace can use. */
   cpu: number;
-  /** The GPU limit. */
+  /** The limit on the GPUs that the workspace can use. */
   gpu: GpuLimit | null;
-  /** Maximum memory, in MiB. */
+  /** Maximum memory that the workspace can use, in MiB. */
   memory: number;
 }
 
-/** The specification in a workspace summary. Mirrors `v1DashboardWorkspaceSpec`. */
+/** The settings of a workspace, as shown in a summary of the workspace. Mirrors `v1DashboardWorkspaceSpec`. */
 export interface WorkspaceSummarySpec {
   /** The clusters in the workspace. */
   clusters: Reference[];
-  /** The names of the namespaces. */
+  /** The names of the workspace's namespaces. */
   namespaces: string[];
   /** The resource quota for all namespaces in the workspace combined. */
   quota: WorkspaceSummaryQuota | null;
@@ -266,9 +266,9 @@ export interface WorkspaceSummaryStatus {
 
 /** The CPU and memory usage of a workspace or namespace. Mirrors `v1DashboardWorkspaceAllocation`. */
 export interface WorkspaceUsage {
-  /** The CPU usage. */
+  /** The workspace's CPU usage. */
   cpu: AllocatedResource | null;
-  /** The memory usage. */
+  /** The workspace's memory usage. */
   memory: AllocatedResource | null;
 }
 

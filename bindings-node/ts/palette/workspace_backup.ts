@@ -66,9 +66,9 @@ export interface WorkspaceBackupResult {
   status: WorkspaceBackupState | null;
   /** When the backup was taken. */
   time: string | null;
-  /** The backup of each cluster. */
+  /** The backup of each cluster in the workspace. */
   clusters: WorkspaceClusterBackup[];
-  /** What the backup includes. */
+  /** The content and retention settings of the workspace backup. */
   content: WorkspaceBackupContent | null;
   /** When the backup was requested. */
   request_time: string | null;
@@ -86,9 +86,9 @@ export interface WorkspaceBackupState {
 export interface WorkspaceBackups {
   /** The backup configuration's metadata, including its name and UID. */
   metadata: Metadata;
-  /** The backup schedule. */
+  /** The workspace's backup schedule. */
   spec: WorkspaceBackupsSpec;
-  /** The existing backups. */
+  /** The workspace's existing backups. */
   status: WorkspaceBackupsStatus;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
@@ -116,8 +116,8 @@ export interface WorkspaceClusterBackup {
   backup: Backup | null;
   /** The UID of the backup. */
   backup_uid: string;
-  /** The cluster's name. */
+  /** The name of the cluster that was backed up. */
   cluster_name: string;
-  /** The UID of the cluster. */
+  /** The UID of the cluster that was backed up. */
   cluster_uid: string;
 }

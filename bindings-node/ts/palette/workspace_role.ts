@@ -6,9 +6,9 @@ import type { Workspace } from './workspace.js';
 
 /** The workspace roles of a user or team in one project. Mirrors `v1ProjectsWorkspaces`. */
 export interface ProjectWorkspaceRoles {
-  /** The project's name. */
+  /** The name of the project that contains the workspaces. */
   name: string;
-  /** The UID of the project. */
+  /** The UID of the project that contains the workspaces. */
   uid: string;
   /** The workspaces in the project, with the roles in each. */
   workspaces: WorkspaceRoles[];
@@ -16,9 +16,9 @@ export interface ProjectWorkspaceRoles {
 
 /** The desired roles of a user or team in one workspace. Mirrors `v1WorkspaceRolesPatch`. */
 export interface RolesInWorkspace {
-  /** The UID of the workspace. */
+  /** The UID of the workspace in which the roles apply. */
   uid: string | Pick<Workspace, 'metadata'>;
-  /** The UIDs of the roles. */
+  /** The UIDs of the roles to assign in the workspace. */
   roles?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -28,11 +28,11 @@ export interface RolesInWorkspace {
 export interface WorkspaceRoles {
   /** The roles that are inherited from teams. */
   inherited_roles: Reference[];
-  /** The workspace's name. */
+  /** The name of the workspace in which the roles apply. */
   name: string;
-  /** The assigned roles. */
+  /** The roles that are assigned in the workspace. */
   roles: Reference[];
-  /** The UID of the workspace. */
+  /** The UID of the workspace in which the roles apply. */
   uid: string;
 }
 

@@ -14,7 +14,7 @@ class ActionAllocate(Data, of='Action'):
     """Allocate a machine in MAAS, and record its owner, node name, zone and creation time on it."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -34,7 +34,7 @@ class ActionApplyInPlace(Data, of='Action'):
     """Update the labels and taints of a running node without replacing it."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -44,7 +44,7 @@ class ActionApplyInPlace(Data, of='Action'):
     inplace_revision: str
     """Hash of the new labels and taints."""
     node: str
-    """Name of the node to update."""
+    """Name of the node whose labels and taints to update."""
     verb: Literal['apply_in_place']
 
 
@@ -52,7 +52,7 @@ class ActionAttachEndpoint(Data, of='Action'):
     """Add a node to the control-plane endpoint, so that it receives API traffic."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -60,7 +60,7 @@ class ActionAttachEndpoint(Data, of='Action'):
     without a node, the node part is the MAAS system ID.
     """
     node: str
-    """Name of the node to add."""
+    """Name of the node to add to the control-plane endpoint."""
     verb: Literal['attach_endpoint']
 
 
@@ -68,7 +68,7 @@ class ActionCancelDrain(Data, of='Action'):
     """Stop draining a node and uncordon it."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -81,10 +81,10 @@ class ActionCancelDrain(Data, of='Action'):
 
 
 class ActionDeleteNodeObject(Data, of='Action'):
-    """Delete a Kubernetes Node object. Irreversible."""
+    """Delete a Kubernetes Node object. This action cannot be undone."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -97,10 +97,10 @@ class ActionDeleteNodeObject(Data, of='Action'):
 
 
 class ActionDeploy(Data, of='Action'):
-    """Deploy an allocated machine as a node. Irreversible."""
+    """Deploy an allocated machine as a node. This action cannot be undone."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -122,7 +122,7 @@ class ActionDetachEndpoint(Data, of='Action'):
     """Remove a node from the control-plane endpoint."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -130,7 +130,7 @@ class ActionDetachEndpoint(Data, of='Action'):
     without a node, the node part is the MAAS system ID.
     """
     node: str
-    """Name of the node to remove."""
+    """Name of the node to remove from the control-plane endpoint."""
     verb: Literal['detach_endpoint']
 
 
@@ -138,7 +138,7 @@ class ActionDrain(Data, of='Action'):
     """Cordon a node and evict its pods."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -153,10 +153,10 @@ class ActionDrain(Data, of='Action'):
 
 
 class ActionFinishDeleted(Data, of='Action'):
-    """Mark a cluster or gateway as deleted. Irreversible."""
+    """Mark a cluster or gateway as deleted. This action cannot be undone."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -176,7 +176,7 @@ class ActionMoveEtcdLeader(Data, of='Action'):
     """Transfer etcd leadership to another node."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -194,7 +194,7 @@ class ActionNotify(Data, of='Action'):
     """Send a notification to operators."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -209,10 +209,10 @@ class ActionNotify(Data, of='Action'):
 
 
 class ActionPowerCycle(Data, of='Action'):
-    """Power-cycle a node's machine. Irreversible."""
+    """Power-cycle a node's machine. This action cannot be undone."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -228,7 +228,7 @@ class ActionPowerOn(Data, of='Action'):
     """Power on a node's machine."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -244,7 +244,7 @@ class ActionRecord(Data, of='Action'):
     """Store a timestamp durably, so that later observations include it."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -254,7 +254,7 @@ class ActionRecord(Data, of='Action'):
     cluster: str
     """Name of the cluster or gateway that the timestamp belongs to."""
     field: RecordField
-    """Which timestamp to store."""
+    """Which timestamp of the cluster or node to store."""
     node: str | None = None
     """Name of the node that the timestamp belongs to. Only set for `joined_ms`."""
     value: int
@@ -266,7 +266,7 @@ class ActionRelease(Data, of='Action'):
     """Release a machine in MAAS, without the `force` option. Irreversible."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -281,10 +281,10 @@ class ActionRelease(Data, of='Action'):
 
 
 class ActionRemoveEtcdMember(Data, of='Action'):
-    """Remove a member from etcd. Irreversible."""
+    """Remove a member from etcd. This action cannot be undone."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -302,7 +302,7 @@ class ActionUnknown(Data, of='Action'):
     """A pending action whose verb this release does not recognize. The engine waits for it to finish."""
 
     attempt: int
-    """Attempt number, starting at 1. For display only."""
+    """Number of this attempt at the action, starting at 1. The number is used only for display."""
     guard: Guard | None = None
     """Preconditions to check immediately before executing the action. An action without a guard is unconditional."""
     id: str
@@ -358,7 +358,7 @@ class Alternative(Data):
     duration_p50_s: int
     """Estimated duration in seconds, if every step takes its median time."""
     feasible: bool
-    """Whether this alternative reaches the desired state."""
+    """Whether the alternative plan reaches the desired state."""
     min_available: dict[str, int]
     """Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`."""
     peak_machines: dict[str, int]
@@ -401,10 +401,10 @@ class BackupPolicy(Data):
     """Settings for scheduled backups of the cluster's Kubernetes objects and volumes."""
 
     include_all_disks: bool = False
-    """Also back up persistent volumes. Default: `false`."""
+    """Include persistent volumes in the backups. Default: `false`."""
     include_cluster_resources: IncludeClusterResources = 'auto'
-    """Whether to back up cluster-scoped resources: `always`, `never`, or `auto` for only those related to the
-    backed-up objects. Default: `auto`.
+    """Whether to back up cluster-scoped Kubernetes resources: `always`, `never` or `auto`. With `auto`, a backup
+    includes only the cluster-scoped resources that are related to the backed-up objects. Default: `auto`.
     """
     location: str
     """Name of the backup location in Palette."""
@@ -415,7 +415,7 @@ class BackupPolicy(Data):
     schedule: Schedule
     """Cron schedule for the backups."""
     ttl_hours: int
-    """Retention period of each backup, in hours. Minimum: 1."""
+    """Retention period of each backup, in hours. The minimum is 1 hour."""
 
 
 class CapacityReport(Data):
@@ -457,7 +457,7 @@ class CloudAccount(Data):
     gateway: str
     """Name of the Private Cloud Gateway through which Palette reaches MAAS."""
     name: str
-    """Name of the cloud account. The account is created if it does not exist."""
+    """Name of the Palette cloud account. `apply` creates the cloud account if it does not exist."""
 
 
 class ClusterChangeNewPool(Data, of='ClusterChange'):
@@ -525,38 +525,40 @@ class ClusterDocument(Data):
     """
 
     addons: list[str] = default([])
-    """Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is a path relative to the
-    document, or inline multi-line YAML. Cluster API only: with Palette, add packs to the cluster profile instead.
-    Default: none.
+    """Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
+    manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
+    field is ignored, so add packs to the cluster profile instead. Default: none.
     """
     cloud_account: CloudAccount | None = None
-    """Palette cloud account that gives access to MAAS. Required when `managed_by` is `palette`."""
+    """Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`."""
     cluster_profile: ClusterProfile | None = None
-    """Palette cluster profile to deploy, with optional pack overrides. Required when `managed_by` is `palette`."""
+    """Palette cluster profile to deploy, with optional pack overrides. This field is required when `managed_by` is
+    `palette`.
+    """
     control_plane: ControlPlaneDocument
     """Size, machine constraints and update settings of the control plane."""
     description: str | None = None
     """Free-text description of the cluster."""
     domain: str
-    """MAAS DNS domain of the cluster's machines. Cannot be changed after the cluster is created."""
+    """MAAS DNS domain of the cluster's machines. You cannot change the domain after the cluster is created."""
     features: Features = default({})
-    """Palette management features: OS patching, scans and backups. All are disabled by default."""
+    """Palette management features: OS patching, scans and backups. All of the features are disabled by default."""
     image: str | None = None
     """MAAS image to deploy, such as `ubuntu/jammy` or `custom/golden`. Cluster API requires an image that includes
     Kubernetes. With Palette, the OS pack of the cluster profile selects the image.
     """
     kubernetes_version: Version | None = None
-    """Kubernetes version of the nodes, such as `1.33.4`. Required with Cluster API. With Palette, set it to the
-    cluster profile's version so that upgrade rules are checked before any request is sent.
+    """Kubernetes version of the nodes, such as `1.33.4`. Cluster API requires this field. With Palette, set this field
+    to the cluster profile's Kubernetes version, so that palette-maas can check an upgrade before it starts.
     """
     managed_by: ManagedBy = 'palette'
     """Back end that creates and updates the cluster: `palette`, or `cluster_api` (Cluster API with the MAAS provider).
-    You can also preview a cluster with `engine`, but not apply it. Default: `palette`.
+    A cluster document with `managed_by: engine` can be previewed but not applied. Default: `palette`.
     """
     max_lost: Pct | None = None
-    """Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
-    fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
-    Default: no limit.
+    """Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
+    `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
+    (rounded down). Default: no limit.
     """
     name: str
     """Name of the cluster: 1 to 63 lowercase letters, digits and dashes."""
@@ -565,18 +567,20 @@ class ClusterDocument(Data):
     ntp_servers: list[str] = default([])
     """NTP servers for the nodes. Default: the servers configured in the image."""
     schema_version: int = 1
-    """Version of the document format. Must be 1. Default: 1."""
+    """Version of the document format, which must be 1. Default: 1."""
     ssh_keys: list[str] = default([])
     """Public SSH keys that are authorized to log in to the nodes. Default: none."""
     tags: list[str] = default([])
     """Palette tags for the cluster, each either `key:value` or a single word. Default: none."""
     update_order: list[str] = default([])
-    """Names of worker pools, in the order in which to update them. Each pool starts after the previous one finishes,
-    and unlisted pools go last. By default, Palette chooses the order and the engine sorts by name.
+    """Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
+    pool finishes, and unlisted pools are updated last. If the list is empty, Palette chooses the order, and
+    `managed_by: engine` updates the pools in name order.
     """
     vm_hosts: bool = False
-    """Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. The
-    CNI plugin must not alter the host network: Cilium works, but Calico does not. Default: `false`.
+    """Register the cluster's machines as MAAS VM hosts, so that other clusters can run on them with `on_vm_hosts`. On
+    VM hosts, the cluster's CNI plugin must not alter the host network: Cilium works, but Calico does not. Default:
+    `false`.
     """
     workers: list[WorkerPoolDocument] = default([])
     """Worker pools of the cluster. Default: none."""
@@ -588,9 +592,11 @@ class ClusterMemory(Data):
     doubted_since_ms: int | None = None
     """Time since which the cluster's observations have been too incomplete to trust."""
     ghosts: dict[str, int] = default({})
-    """etcd members that have no node: the time at which each was first seen, keyed by member ID."""
+    """Time at which the engine first saw each etcd member that has no node, keyed by member ID."""
     mass_failure: MassFailure | None = None
-    """State of the circuit breaker, if many nodes have failed at once."""
+    """State of the circuit breaker that stops node removals after many nodes fail at once. Absent if it has not
+    tripped.
+    """
     terminating_since_ms: int | None = None
     """Time at which the cluster began Deleting or Aborting. The 15-minute wait for a force delete starts at this time."""
 
@@ -599,9 +605,9 @@ class ClusterObs(TypedDict):
     """Stored record of a cluster or gateway: its reported state and lifecycle timestamps."""
 
     abort_started_ms: NotRequired[int | None]
-    """Time at which the abort began, in milliseconds since the Unix epoch."""
+    """Time at which aborting the cluster's provisioning began, in milliseconds since the Unix epoch."""
     deletion_started_ms: NotRequired[int | None]
-    """Time at which the deletion began, in milliseconds since the Unix epoch."""
+    """Time at which the cluster's deletion began, in milliseconds since the Unix epoch."""
     initialized: NotRequired[bool]
     """Whether the API server of the first control-plane node has ever responded. Once true, it stays true."""
     message: NotRequired[str | None]
@@ -611,13 +617,13 @@ class ClusterObs(TypedDict):
     the same name.
     """
     provisioned_ms: NotRequired[int | None]
-    """Time at which all pools were first complete, in milliseconds since the Unix epoch."""
+    """Time at which all of the cluster's pools first had all of their nodes, in milliseconds since the Unix epoch."""
     rebuilding: NotRequired[str | None]
     """Description of a storage rebuild in progress, such as `ceph: 12 placement groups degraded`. While this is set,
     the engine drains and releases no further healthy nodes.
     """
     requested_ms: NotRequired[int | None]
-    """Request time of the cluster that this record belongs to. It distinguishes clusters that reuse a name."""
+    """Time at which the cluster's creation was requested. The time distinguishes clusters that reuse a name."""
     state: NotRequired[str | None]
     """State that Palette reports. For an engine-managed cluster, the only value is `deleted`."""
     update_started_ms: NotRequired[int | None]
@@ -661,15 +667,17 @@ class ClusterProfile(Data):
     """Reference to a Palette cluster profile by name or UID, with optional overrides."""
 
     name: str | None = None
-    """Name of the cluster profile. Set either `name` or `uid`."""
+    """Name of the cluster profile. Identify the profile by either `name` or `uid`."""
     packs: list[PackOverride] = default([])
-    """Pack values that override those of the profile for this cluster. Default: none."""
+    """Pack values for this cluster, which override the values in the cluster profile. Default: none."""
     uid: str | None = None
-    """UID of the cluster profile. Set either `name` or `uid`."""
+    """UID of the cluster profile. Identify the profile by either `name` or `uid`."""
     variables: dict[str, str] = default({})
     """Values for the profile's variables, keyed by variable name. Default: none."""
     version: str | None = None
-    """Version of the cluster profile. Only valid with `name`. Default: the latest version."""
+    """Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
+    latest version.
+    """
 
 
 class ClusterSpec(TypedDict):
@@ -682,7 +690,7 @@ class ClusterSpec(TypedDict):
     abort_requested_ms: NotRequired[int | None]
     """Time at which an abort of the cluster's provisioning was requested, in milliseconds since the Unix epoch."""
     allow_large_control_plane: NotRequired[bool]
-    """Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5."""
+    """Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7."""
     confirmed_off: NotRequired[list[str]]
     """Names of the nodes that an operator has confirmed to be powered off."""
     control_plane: NotRequired[PoolSpec | None]
@@ -694,7 +702,7 @@ class ClusterSpec(TypedDict):
     force_delete: NotRequired[ForceDelete | None]
     """The accepted force delete request, if there is one."""
     id: str
-    """Name of the cluster. Must be unique among clusters and gateways."""
+    """Name of the cluster. The name must be unique among clusters and gateways."""
     managed_by: NotRequired[ManagedBy]
     """Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
     status, but returns no actions. Default: `engine`.
@@ -744,7 +752,7 @@ class Condition(Data):
     args: dict[str, Any]
     """Details of the condition, such as the affected node."""
     code: ConditionCode
-    """Type of the condition."""
+    """Code that identifies the status condition."""
 
 
 class ConditionSeen(Data):
@@ -764,18 +772,20 @@ class ControlPlaneDocument(Data):
     """The `control_plane` section of a cluster document: size, machine constraints and update settings."""
 
     allow_large_control_plane: bool = False
-    """Allow a control plane of 7 nodes on Palette, where the maximum is otherwise 5. Default: `false`."""
+    """Raise the maximum size of a Palette cluster's control plane from 5 nodes to 7. Default: `false`."""
     allow_workloads: bool = False
     """Allow workloads to be scheduled on the control-plane nodes. Default: `false`."""
     drain_deadline_s: int = 900
-    """Time allowed for draining a node, in seconds. Palette ignores it. Default: 900."""
+    """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
     erase: Erase = 'none'
-    """How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
-    Palette and Cluster API, the MAAS settings apply. Default: `none`.
+    """How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
+    `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    `none`.
     """
     in_memory: bool = False
-    """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
-    16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
+    API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
+    series. Default: `false`.
     """
     labels: dict[str, str] = default({})
     """Kubernetes labels to set on the pool's nodes. Default: none."""
@@ -783,23 +793,25 @@ class ControlPlaneDocument(Data):
     """Constraints for allocating the pool's MAAS machines."""
     max_unhealthy: Pct = '40%'
     """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
-    disables replacement. Only used with Cluster API. Default: `40%`.
+    disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
     """
     name: str = 'control-plane'
-    """Name of the control-plane pool. The engine names its nodes `{name}-1`, `{name}-2` and so on.
-    Default: `control-plane`.
+    """Name of the control-plane pool. With `managed_by: engine`, the pool's nodes are named `{name}-1`, `{name}-2` and
+    so on. Default: `control-plane`.
     """
     on_drain_deadline: OnDrainDeadline = 'wait'
-    """What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
-    PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+    """Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+    node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
     """
     on_no_spare: OnNoSpare = 'wait'
-    """What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
-    and Cluster API always wait once the update has started. Default: `wait`.
+    """Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
+    `fallback_contract` or `refuse`. After an update has started, Palette and Cluster API always wait for a free
+    machine. Default: `wait`.
     """
     on_vm_hosts: bool = False
-    """Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
-    with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
+    """Run the nodes as virtual machines that MAAS creates on its VM hosts. For virtual nodes, the minimums in
+    `machines` set the size of each VM, and the disk defaults to 60 GB. The resource pool, zones and tags in
+    `machines` select the VM hosts. Default: `false`.
     """
     rolling_update: Strategy = 'expand_first'
     """Strategy for replacing outdated nodes: `expand_first`, or `contract_first` (requires at least 3 nodes).
@@ -887,13 +899,13 @@ class Desired(TypedDict):
     """
 
     clusters: NotRequired[list[ClusterSpec]]
-    """Specs of all clusters."""
+    """Desired state of each cluster."""
     maintenance: NotRequired[list[MachineSet]]
     """Machines that are in maintenance. The engine drains their nodes, and skips them until the maintenance ends."""
     pcgs: NotRequired[list[PcgSpec]]
     """Specs of all Private Cloud Gateways."""
     schema_version: NotRequired[int]
-    """Version of this format. Must be 1."""
+    """Version of the desired state's format, which must be 1."""
 
 
 class Diagnostic(Data):
@@ -902,7 +914,7 @@ class Diagnostic(Data):
     args: dict[str, Any]
     """Details of the inconsistency, such as the affected machine."""
     code: DiagnosticCode
-    """Type of the inconsistency."""
+    """Code that identifies the inconsistency that the engine found."""
 
 
 class Difference(Data):
@@ -943,9 +955,9 @@ class EraseRate(TypedDict):
     duration.
     """
     p50_mb_s: int
-    """Median throughput, in MB/s."""
+    """Median speed of erasing a disk, in MB/s."""
     p90_mb_s: int
-    """Throughput that 90% of erases reach, in MB/s."""
+    """Speed that 90% of disk erasures reach or exceed, in MB/s."""
 
 
 class EtcdMember(TypedDict):
@@ -975,7 +987,7 @@ class EtcdView(TypedDict):
     members: NotRequired[list[EtcdMember]]
     """The members that etcd reported."""
     reachable: NotRequired[bool]
-    """Whether etcd responded to the query."""
+    """Whether etcd responded when its members were queried."""
 
 
 class EventApplyManifest(Data, of='Event'):
@@ -1207,7 +1219,7 @@ class Explain(Data):
     facts: dict[str, Any]
     """The values on which the rule based its verdict."""
     message: str
-    """Human-readable explanation."""
+    """Human-readable explanation of the engine's decision."""
     rule: str
     """ID of the rule that applied, such as `CP-12`, `W-e` or `3.5.2b`. `docs/engine.md` has an index of the IDs."""
     rule_name: str
@@ -1224,7 +1236,7 @@ class Features(Data):
     """Palette management features of a cluster. Each feature is disabled unless you set it."""
 
     backup_policy: BackupPolicy | None = None
-    """Scheduled cluster backups. Default: disabled."""
+    """Scheduled backups of the cluster. Default: disabled."""
     machine_management: OsPatching | None = None
     """OS patching of the nodes. Default: disabled."""
     scan_policy: ScanPolicy | None = None
@@ -1252,7 +1264,7 @@ class Finding(Data):
     code: Code
     """Stable code that identifies the problem, such as `E_CAPACITY`."""
     hint: str
-    """Suggested fix. May be empty."""
+    """Suggested fix for the problem. May be empty."""
     message: str
     """Human-readable description of the problem."""
     path: str
@@ -1295,7 +1307,7 @@ class GatewayDocument(Data):
     domain: str
     """MAAS DNS domain of the gateway's machines."""
     image_registry: ImageRegistry | None = None
-    """Private registry that hosts the installation images. Default: Palette's registry."""
+    """Private registry that hosts the container images for installing the gateway. Default: Palette's registry."""
     kubernetes_version: Version | None = None
     """Kubernetes version of the gateway nodes, such as `1.33.4`."""
     maas: MaasAccess | None = None
@@ -1303,15 +1315,17 @@ class GatewayDocument(Data):
     machine_management: OsPatching | None = None
     """OS patching of the gateway nodes. Default: disabled."""
     machines: MachineRequirements
-    """Constraints for the MAAS machines of the gateway. Palette requires at least 4 CPU cores, 8192 MiB of memory and
-    a 60 GiB (65 GB) disk.
+    """Constraints for the MAAS machines of the gateway. Palette requires each gateway machine to have at least 4 CPU
+    cores, 8192 MiB of memory and a 60 GiB (65 GB) disk.
     """
     managed_by: ManagedBy = 'palette'
-    """Back end that manages the gateway. You can preview a gateway with `engine`, but not apply it.
-    Default: `palette`.
+    """Back end that manages the gateway. A gateway document with `managed_by: engine` can be previewed but not
+    applied. Gateways do not support `cluster_api`. Default: `palette`.
     """
     name: str
-    """Name of the gateway: 1 to 63 lowercase letters, digits and dashes. Must be unique among clusters and gateways."""
+    """Name of the gateway: 1 to 63 lowercase letters, digits and dashes. The name must be unique among clusters and
+    gateways.
+    """
     network: NetworkDocument = default({})
     """IP address ranges for machines, pods and services."""
     node_affinity: bool = False
@@ -1319,19 +1333,21 @@ class GatewayDocument(Data):
     ntp_servers: list[str] = default([])
     """NTP servers for the nodes. Default: the servers configured in the image."""
     on_no_spare: OnNoSpare = 'wait'
-    """What an upgrade does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Default: `wait`."""
+    """Action to take if a gateway upgrade finds no free machine for the new node: `wait`, `fallback_contract` or
+    `refuse`. Default: `wait`.
+    """
     palette: PaletteAccess | None = None
     """Palette URL and credentials for the gateway installation."""
     proxy: Proxy | None = None
     """HTTP proxy for the gateway and for every cluster that uses the gateway. Default: no proxy."""
     schema_version: int = 1
-    """Version of the document format. Must be 1. Default: 1."""
+    """Version of the document format, which must be 1. Default: 1."""
     size: int
-    """Number of gateway nodes: 1 or 3. You can scale up from 1 to 3, but not down."""
+    """Number of gateway nodes: 1 or 3. You can scale a gateway up from 1 node to 3, but you cannot scale it down."""
     ssh_keys: list[str] = default([])
     """Public SSH keys that are authorized to log in to the nodes. Default: none."""
     ubuntu_pro_token: SecretSource | None = None
-    """Where to read the Ubuntu Pro token from. Set it to attach the nodes to Ubuntu Pro."""
+    """Source of the token that attaches the gateway nodes to an Ubuntu Pro subscription."""
 
 
 class GatewayQuestion(Data):
@@ -1376,7 +1392,7 @@ class Guard(Data):
     field_absent: bool = False
     """The timestamp to record must not be stored yet. For `update_started_ms`, an older stored value is also allowed."""
     healthy_now: int | None = None
-    """Minimum number of healthy etcd voters."""
+    """Minimum number of healthy etcd voters for the action to run."""
     healthy_voter: str | None = None
     """The node with this name must be a healthy etcd voter."""
     healthy_without: int | None = None
@@ -1392,19 +1408,19 @@ class Guard(Data):
     member_unhealthy: bool = False
     """The node's etcd member must be known to be unhealthy."""
     members: list[str] | None = None
-    """etcd must have exactly these member IDs."""
+    """The exact IDs of the members that etcd must have for the action to run."""
     no_learner: bool = False
-    """etcd must have no learner."""
+    """Whether the action requires that etcd has no learner (non-voting member)."""
     no_machine_left: bool = False
-    """The cluster must have no machines left."""
+    """Whether the action requires that the cluster has no machines left."""
     node_not_ready: bool = False
-    """The node must not be Ready."""
+    """Whether the action requires that the node is not Ready."""
     owner: OwnerRule | None = None
     """The machine must have this owner, or no owner."""
     power: Power | None = None
-    """The machine must be in this power state."""
+    """The power state that the machine must be in for the action to run."""
     status: MachineStatus | None = None
-    """The machine must have this MAAS status."""
+    """The MAAS status that the machine must have for the action to run."""
     target_is_learner: bool = False
     """The etcd member to remove must be a learner."""
     terminating_or_not_member: bool = False
@@ -1412,7 +1428,7 @@ class Guard(Data):
     uninitialised: bool = False
     """The control plane must not be initialized, and none of its nodes may have joined."""
     view_max_age_s: int | None = None
-    """Maximum age of the etcd observation, in seconds."""
+    """Maximum age, in seconds, that the observed etcd state may have for the action to run."""
 
 
 class Holder(Data):
@@ -1436,15 +1452,15 @@ class ImageRegistry(Data):
     insecure: bool = False
     """Skip verification of the registry's TLS certificate. Default: `false`."""
     mirrors: str | None = None
-    """Path to a file that maps other registries to their mirrors."""
+    """Path to a file that maps container registries to the mirrors to use instead."""
     name: str
     """Name of the registry."""
     password: SecretSource | None = None
-    """Where to read the password of `user` from."""
+    """Source of the password for the account in `user`."""
     url: str
     """URL of the registry, such as `https://registry.example.com`."""
     user: str | None = None
-    """Username for the registry. Requires `password`."""
+    """Username for the registry. If you set `user`, also set `password`."""
 
 
 class InstalledGateway(Data):
@@ -1472,7 +1488,9 @@ class KubernetesWorkers(Data):
     context: str | None = None
     """Name of the kubeconfig context to use. Default: the current context."""
     kubeconfig: str
-    """Path to a kubeconfig file, relative to the document. It must authenticate with a token or a client certificate."""
+    """Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token or a client
+    certificate.
+    """
 
 
 class Leftover(Data):
@@ -1539,24 +1557,24 @@ class MaasAccess(Data):
     """URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values."""
 
     api_key: SecretSource
-    """Where to read the MAAS API key (`consumer:key:secret`) from."""
+    """Source of the MAAS API key, which has the format `consumer:key:secret`."""
     preferred_subnets: list[str] = default([])
-    """Subnets (CIDRs), in order of preference, from which the DNS record of a cluster's API server takes its IP
-    addresses. Default: none.
+    """Subnets (CIDRs), in order of preference, for the IP addresses in the DNS record of each cluster's Kubernetes API
+    server. Default: none.
     """
     share_with_projects: bool = False
     """Share the gateway's cloud account with all Palette projects. Default: `false`."""
     url: str
-    """MAAS URL as seen from the gateway nodes, such as `http://10.11.12.13:5240/MAAS`. Must end in `/MAAS`."""
+    """URL at which the gateway nodes reach MAAS, such as `http://10.11.12.13:5240/MAAS`. The URL must end in `/MAAS`."""
 
 
 class Machine(TypedDict):
     """Observed state of a MAAS machine: its status, hardware, location and owner."""
 
     arch: NotRequired[str]
-    """CPU architecture in MAAS notation, such as `amd64/generic`."""
+    """CPU architecture of the machine in MAAS notation, such as `amd64/generic`."""
     cpu: NotRequired[int]
-    """Number of CPU cores."""
+    """Number of CPU cores in the machine."""
     disk_gb: NotRequired[list[int]]
     """Size of each disk in GB, with the boot disk first."""
     excluded: NotRequired[Exclusion | None]
@@ -1568,7 +1586,7 @@ class Machine(TypedDict):
     locked: NotRequired[bool]
     """Whether the machine is locked in MAAS. The engine never changes a locked machine."""
     mem_mib: NotRequired[int]
-    """Memory, in MiB."""
+    """Memory of the machine, in MiB."""
     owner: NotRequired[Owner | None]
     """The cluster, pool and node that use the machine, as recorded in its MAAS agent name and workload annotations.
     This is not the MAAS user who owns it.
@@ -1580,7 +1598,7 @@ class Machine(TypedDict):
     resource_pool: NotRequired[str]
     """Name of the machine's MAAS resource pool."""
     status: MachineStatus
-    """MAAS status, such as `ready` or `deployed`."""
+    """The machine's MAAS status, such as `ready` or `deployed`."""
     status_since_ms: NotRequired[int | None]
     """Time at which the machine entered this status, in milliseconds since the Unix epoch. MAAS does not report it, so
     it is only set if the caller tracks it.
@@ -1597,19 +1615,21 @@ class MachineConditions(Data):
     """Constraints that a MAAS machine must meet to be allocated to a machine pool. Every constraint is optional."""
 
     arch: str | None = None
-    """CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture."""
+    """CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any architecture."""
     availability_zones: list[str] = default([])
     """MAAS availability zones to spread the machines across. Default: any zone."""
     min_cpu: int = 0
-    """Minimum number of CPU cores. Default: no minimum."""
+    """Minimum number of CPU cores that a machine must have. Default: no minimum."""
     min_disk_gb: int = 0
-    """Minimum size of the boot disk, in GB (10⁹ bytes). Default: no minimum."""
+    """Minimum size of a machine's boot disk, in GB (10⁹ bytes). Default: no minimum."""
     min_memory_mib: int = 0
-    """Minimum memory, in MiB. Default: no minimum."""
+    """Minimum memory that a machine must have, in MiB. Default: no minimum."""
     resource_pool: str = 'default'
-    """MAAS resource pool to allocate from. An empty string allows any resource pool. Default: `default`."""
+    """MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. Default:
+    `default`.
+    """
     tags: list[str] = default([])
-    """MAAS tags that a machine must have. All listed tags are required. Default: none."""
+    """MAAS tags that a machine must have. A machine needs all of the listed tags. Default: none."""
 
 
 class MachineMemory(Data):
@@ -1630,43 +1650,47 @@ class MachineMemory(Data):
     stuck: bool = False
     """Whether the machine's release has failed or exceeded its deadline."""
     tried_ms: int | None = None
-    """Time of the last release retry, in milliseconds since the Unix epoch."""
+    """Time at which the engine last retried releasing the machine, in milliseconds since the Unix epoch."""
     tries: int = 0
-    """Number of times that the release has been retried."""
+    """Number of times that the engine has retried releasing the machine."""
 
 
 class MachinePool(Data):
     """A group of MAAS machines that are deployed with the same image and user data."""
 
     drain_deadline_s: int = 900
-    """Time allowed for draining a node, in seconds. Only used with `kubernetes`. Default: 900."""
+    """Time allowed for draining a node, in seconds. This field applies only if the document has a `kubernetes`
+    section. Default: 900.
+    """
     erase: Erase = 'none'
     """How MAAS erases the disks when a machine is released: `none`, `quick` or `secure`. Default: `none`."""
     image: str
-    """MAAS image to deploy, such as `ubuntu/noble`. Changing it replaces the pool's machines."""
+    """MAAS image to deploy, such as `ubuntu/noble`. Changing the image replaces the pool's machines."""
     in_memory: bool = False
-    """Deploy the image to memory (ephemeral deployment) without writing to the disks. Requires at least 16 GiB of
-    memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    """Deploy the image to memory (ephemeral deployment) without writing to the disks. In-memory deployment requires at
+    least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release series.
+    Default: `false`.
     """
     keep_disks: list[str] = default([])
-    """Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the names that MAAS shows when
-    the pool first allocates the machine. Requires `same_machine`. Default: none.
+    """Disks whose data is preserved when a machine is redeployed, such as `sdb`. Use the disk names that MAAS shows
+    when the machine is first allocated to the pool. This field requires `same_machine: true`. Default: none.
     """
     machines: MachineConditions = default({'resource_pool': 'default'})
     """Constraints for allocating MAAS machines. Default: any machine in the MAAS resource pool `default`."""
     max_parallel: int = 1
     """Maximum number of machines that are replaced at the same time. Default: 1."""
     max_size: int | None = None
-    """Maximum size to which `palette-maas pools scale` can scale the pool. Requires `min_size`."""
+    """Maximum size to which `palette-maas pools scale` can scale the pool. If you set this field, also set `min_size`."""
     min_size: int | None = None
-    """Minimum size to which `palette-maas pools scale` can scale the pool. Requires `max_size`. Must be at least 1,
-    because the desired size is stored on one of the pool's machines.
+    """Minimum size to which `palette-maas pools scale` can scale the pool. If you set this field, also set `max_size`.
+    The minimum must be at least 1, because palette-maas stores the pool's desired size on one of its machines in
+    MAAS.
     """
     name: str
-    """Name of the pool: 1 to 63 lowercase letters, digits and dashes. Must be unique in the document."""
+    """Name of the pool: 1 to 63 lowercase letters, digits and dashes. The name must be unique in the document."""
     on_drain_deadline: OnDrainDeadline = 'wait'
-    """What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` it by deleting the remaining pods.
-    Default: `wait`.
+    """Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+    deletion of the remaining pods. Default: `wait`.
     """
     ready: ReadyCheck = default({'within_s': 900})
     """Readiness check for deployed machines. By default, a machine is ready as soon as it is deployed."""
@@ -1677,20 +1701,20 @@ class MachinePool(Data):
     `max_unavailable`. Default: `expand_first`.
     """
     same_machine: bool = False
-    """Redeploy an outdated machine instead of replacing it with a different machine. Requires
-    `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
+    """Redeploy an outdated machine instead of replacing it with a different machine. Redeploying the same machine
+    requires `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
     """
     size: int
-    """Number of machines. If `min_size` and `max_size` are set, this is only the initial size, and
-    `palette-maas pools scale` changes it afterwards.
+    """Number of machines in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and you
+    resize the pool with `palette-maas pools scale`.
     """
     tests: list[str] = default([])
-    """Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails is
-    marked Broken, and another machine is allocated. Default: none.
+    """Names or tags of MAAS testing scripts that a machine must pass before it is deployed. A machine that fails a
+    test is marked Broken, and another machine is allocated instead. Default: none.
     """
     user_data: str | None = None
-    """cloud-init user data: a path relative to the document, or inline multi-line text. Changing the content replaces
-    the pool's machines.
+    """The machines' cloud-init user data: either a file path relative to the document, or inline multi-line text.
+    Changing the user data's content replaces the pool's machines.
     """
 
 
@@ -1698,28 +1722,29 @@ class MachineRequirements(Data):
     """Constraints for the MAAS machines of a node pool. A machine must meet all of them."""
 
     arch: Arch = 'amd64'
-    """CPU architecture: `amd64` or `arm64`. Palette does not select machines by architecture, so also use a tag or a
-    resource pool. Default: `amd64`.
+    """CPU architecture of the machines: `amd64` or `arm64`. Palette does not select machines by architecture, so also
+    select them with a MAAS tag or resource pool. Default: `amd64`.
     """
     availability_zones: list[str] = default([])
     """MAAS availability zones to spread the nodes across. Default: any zone."""
     min_cpu: int
-    """Minimum number of CPU cores."""
+    """Minimum number of CPU cores that a machine must have."""
     min_disk_gb: int = 0
-    """Minimum size of the boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also use a
-    tag or a resource pool. Default: no minimum.
+    """Minimum size of a machine's boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also
+    select them with a MAAS tag or resource pool. Default: no minimum.
     """
     min_memory_mib: int
-    """Minimum memory, in MiB."""
+    """Minimum memory that a machine must have, in MiB."""
     resource_pool: str
-    """MAAS resource pool to allocate from. An empty string allows any resource pool."""
+    """MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool."""
     spread_by: str | None = None
-    """Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. The engine also spreads
-    nodes across these domains. Palette and Cluster API ignore it.
+    """Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With
+    `managed_by: engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and
+    Cluster API ignore this field.
     """
     tags: list[str] = default([])
-    """MAAS tags that a machine must have. All listed tags are required, but Palette versions before 4.9.14 send only
-    the last tag to MAAS. Default: none.
+    """MAAS tags that a machine must have. A machine needs all of the listed tags, but Palette versions before 4.9.14
+    request only the last tag from MAAS. Default: none.
     """
 
 
@@ -1775,38 +1800,41 @@ class MassFailure(Data):
     """State of an open circuit breaker, which stops node removals after many nodes fail at once."""
 
     as_of_ms: int = 0
-    """Timestamp of the last observation that was counted, so that none is counted twice."""
+    """Timestamp of the last observation that was counted in `clear`, so that no observation is counted twice."""
     clear_: int = 0
-    """Number of consecutive observations without the mass failure. The circuit breaker closes at 2."""
+    """Number of consecutive observations that no longer show many failed nodes. The engine resumes node removals after
+    2 such observations.
+    """
     since_ms: int
-    """Time at which the circuit breaker opened, in milliseconds since the Unix epoch."""
+    """Time at which the engine stopped removing nodes because many had failed, in milliseconds since the Unix epoch."""
 
 
 class Memory(Data):
     """State that `decide` carries from one call to the next, such as timers and failure counts.
 
-    Copy it from each decision into the next `World`. Losing it is safe, but can delay a force delete or a quarantine.
+    Copy the memory from each decision into the next `World`. Losing the memory is safe, but can delay a force delete or
+    the quarantine of a failing machine.
     """
 
     clock_hwm_ms: int | None = None
-    """Highest `now_ms` seen so far, which is used to detect clock jumps."""
+    """Latest time (`now_ms`) that the engine has received. The engine uses this time to detect clock jumps."""
     clusters: dict[str, ClusterMemory] = default({})
-    """State of each cluster and gateway, keyed by name."""
+    """State that the engine remembers about each cluster and gateway, keyed by name."""
     machines: dict[str, MachineMemory] = default({})
-    """State of each machine, keyed by MAAS system ID."""
+    """State that the engine remembers about each machine, keyed by MAAS system ID."""
     nodes: dict[str, NodeMemory] = default({})
-    """State of each node, keyed by `cluster/node`."""
+    """State that the engine remembers about each node, keyed by `cluster/node`."""
     pools: dict[str, PoolMemory] = default({})
-    """State of each pool, keyed by `cluster/pool`."""
+    """State that the engine remembers about each pool, keyed by `cluster/pool`."""
     v: int | None = None
-    """Version of this format. Always 1."""
+    """Version of the format in which the engine stores its memory. The version is always 1."""
 
 
 class NetSpec(TypedDict):
     """Subnet and IP address ranges of a cluster or gateway."""
 
     node_mask: NotRequired[int]
-    """Prefix length of the block of `pod_cidr` that each node receives. Use 64 for IPv6. Default: 24."""
+    """Prefix length of each node's pod IP range, which is allocated from `pod_cidr`. Use 64 for IPv6. Default: 24."""
     pod_cidr: NotRequired[str | None]
     """CIDR for pod IP addresses."""
     routable_pods: NotRequired[bool]
@@ -1827,18 +1855,20 @@ class NetworkDocument(Data):
     machine_subnet: str | None = None
     """CIDR of the MAAS subnet in which the nodes get their IP addresses, such as `10.10.0.0/24`."""
     node_mask: int | None = None
-    """Prefix length of the block of `pod_cidr` that each node receives. Default: 24 for IPv4, 64 for IPv6."""
+    """Prefix length of each node's pod IP range, which is allocated from `pod_cidr`. Default: 24 for IPv4, 64 for
+    IPv6.
+    """
     pod_cidr: str | None = None
-    """CIDR for pod IP addresses. Must not overlap `machine_subnet` or `service_cidr`."""
+    """CIDR for pod IP addresses. The pod CIDR must not overlap `machine_subnet` or `service_cidr`."""
     routable_pods: bool = False
-    """Set this if pod IP addresses are routed between clusters. An overlap with another cluster's pod CIDR is then an
-    error instead of a warning. Default: `false`.
+    """Whether pod IP addresses are routed between clusters. If `true`, a pod CIDR that overlaps another cluster's pod
+    CIDR is an error instead of a warning. Default: `false`.
     """
     service_cidr: str | None = None
     """CIDR for service IP addresses. For IPv4, the prefix length must be between /12 and /28."""
     vip: str | None = None
-    """Virtual IP address of the API server, which must be in `machine_subnet`. Only used to validate the address
-    ranges: MAAS assigns the actual address.
+    """Virtual IP address of the Kubernetes API server. The address must be in `machine_subnet`. palette-maas uses this
+    field only to check the IP ranges for conflicts, because MAAS assigns the API server's actual address.
     """
 
 
@@ -1968,7 +1998,7 @@ class Observed(TypedDict):
     as_of_ms: int
     """Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read."""
     clusters: NotRequired[dict[str, ClusterObs]]
-    """Stored record of each cluster and gateway, keyed by name."""
+    """Reported state and lifecycle timestamps of each cluster and gateway, keyed by name."""
     etcd: NotRequired[dict[str, EtcdView]]
     """State of etcd, keyed by cluster or gateway name."""
     machines: NotRequired[list[Machine]]
@@ -1991,9 +2021,9 @@ class OsPatching(Data):
     """Settings for patching the operating system of the nodes."""
 
     patch_on_boot: bool = False
-    """Apply patches once, when a node first boots. Default: `false`."""
+    """Apply OS patches once, when a node first boots. Default: `false`."""
     reboot_if_required: bool = False
-    """Reboot a node if its patches require a reboot. Default: `false`."""
+    """Reboot a node if an OS patch requires a reboot. Default: `false`."""
     schedule: Schedule | None = None
     """Cron schedule for applying security patches. Default: no scheduled patching."""
 
@@ -2002,11 +2032,11 @@ class Owner(Data):
     """The cluster, pool and node that a machine is allocated to."""
 
     cluster: str
-    """Name of the cluster or gateway."""
+    """Name of the cluster or gateway that uses the machine."""
     node: str | None = None
-    """Name of the node, if known."""
+    """Name of the node that runs on the machine, if known."""
     pool: str | None = None
-    """Name of the pool, if known."""
+    """Name of the pool that uses the machine, if known."""
 
 
 class OwnerRuleIs(Data, of='OwnerRule'):
@@ -2023,26 +2053,30 @@ class PackOverride(Data):
     tag: str | None = None
     """Version tag of the pack. Default: the version in the cluster profile."""
     values_: str
-    """Replacement contents of the pack's `values.yaml`, as a string."""
+    """YAML text that replaces the pack's `values.yaml`."""
 
 
 class PaletteAccess(Data):
     """URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`."""
 
     api_key: SecretSource | None = None
-    """Where to read the Palette API key from. Required unless you set `user` and `password`."""
+    """Source of the Palette API key. The API key is required unless you set `user` and `password`."""
     ca_certificate: str | None = None
-    """Path to the certificate of the private CA that signed Palette's TLS certificate. Not needed for a public CA."""
+    """Path to the certificate of the private CA that signed Palette's TLS certificate. Omit this field if a public CA
+    signed Palette's certificate.
+    """
     insecure: bool = False
     """Skip verification of Palette's TLS certificate. Default: `false`."""
     organization: str | None = None
-    """Palette organization to log in to, if the user belongs to more than one."""
+    """Palette organization to log in to, if the user belongs to several organizations."""
     password: SecretSource | None = None
-    """Where to read the password of `user` from."""
+    """Source of the password for the account in `user`."""
     url: str
     """URL of the Palette console, such as `https://console.spectrocloud.com`."""
     user: str | None = None
-    """Email address of a Palette user to log in as, instead of using `api_key`. Requires `password`."""
+    """Email address of a Palette user to log in as, instead of using `api_key`. If you set `user`, also set
+    `password`.
+    """
 
 
 class PcgObs(TypedDict):
@@ -2053,7 +2087,7 @@ class PcgObs(TypedDict):
     size: NotRequired[int]
     """Number of gateway nodes."""
     state: NotRequired[str | None]
-    """State that Palette reports, such as `running`."""
+    """State that Palette reports for the gateway, such as `running`."""
     version: NotRequired[Version | None]
     """Version of the gateway. A value that cannot be parsed is treated as absent."""
 
@@ -2064,7 +2098,7 @@ class PcgSpec(TypedDict):
     delete_requested_ms: NotRequired[int | None]
     """Time at which the gateway's deletion was requested, in milliseconds since the Unix epoch."""
     id: str
-    """Name of the gateway. Must be unique among clusters and gateways."""
+    """Name of the gateway. The name must be unique among clusters and gateways."""
     managed_by: NotRequired[ManagedBy]
     """Back end that manages the gateway. Default: `engine`."""
     network: NotRequired[NetSpec]
@@ -2165,11 +2199,11 @@ class Policy(TypedDict):
     observation_max_age_s: NotRequired[int]
     """Maximum age of an observation that the engine acts on, in seconds. Default: 600."""
     quarantine_base_s: NotRequired[int]
-    """Quarantine period after a machine's first failure, in seconds. It doubles with each further failure.
-    Default: 1800.
+    """Time for which the engine avoids allocating a machine after its first failure, in seconds. The time doubles with
+    each further failure. Default: 1800.
     """
     quarantine_max_s: NotRequired[int]
-    """Maximum quarantine period, in seconds. Default: 86400."""
+    """Maximum time for which the engine avoids allocating a machine that failed, in seconds. Default: 86400."""
     queue_while_resizing: NotRequired[bool]
     """Delay cluster creations and deletions while their gateway is being resized. Default: `true`."""
     remediation: NotRequired[bool]
@@ -2198,7 +2232,7 @@ class PoolCapacity(Data):
     need: int
     """Number of additional machines that the pool needs to reach its size."""
     pool: str
-    """Name of the pool."""
+    """Name of the node pool whose capacity is reported."""
     quarantined: int
     """Number of matching machines that are quarantined after a recent failure."""
     returning: int
@@ -2208,18 +2242,20 @@ class PoolCapacity(Data):
     pool allocates them.
     """
     zones: dict[str, int]
-    """The `fitting` count for each availability zone."""
+    """Number of free machines that meet the pool's constraints, keyed by availability zone."""
 
 
 class PoolMemory(Data):
     """State that the engine remembers about a pool."""
 
     last_cancel_ms: int | None = None
-    """Time at which a drain was last cancelled. Planned drains then wait for the policy's `cancel_hold_s`."""
+    """Time at which a drain in the pool was last cancelled. The next planned drain waits for the policy's
+    `cancel_hold_s` seconds after this time.
+    """
     last_k: int = 0
     """Highest number used so far in a node name (`{pool}-{k}`)."""
     reached: int | None = None
-    """Size at which the pool was last complete. Scaling down lowers it."""
+    """Size of the pool when it last had all of its nodes. Scaling the pool down lowers this number."""
     rollout: RolloutMemory | None = None
     """State of the rolling update in progress, if any."""
 
@@ -2234,11 +2270,11 @@ class PoolSpec(TypedDict):
     allow_workloads: NotRequired[bool]
     """Allow workloads to be scheduled on the nodes. Control-plane pools only. Default: `false`."""
     approved_k8s_version: NotRequired[Version | None]
-    """The Kubernetes version of `approved_revision`."""
+    """The Kubernetes version of the pool's last approved configuration (`approved_revision`)."""
     approved_revision: NotRequired[str | None]
     """The last approved revision. It remains the target while a repave is pending or reverted."""
     arch: NotRequired[str | None]
-    """Required CPU architecture in MAAS notation, such as `amd64/generic`. Default: any architecture."""
+    """CPU architecture that a machine must have, in MAAS notation, such as `amd64/generic`. Default: any architecture."""
     azs: NotRequired[list[str]]
     """MAAS availability zones to spread the nodes across. Default: any zone."""
     drain_deadline_s: NotRequired[int]
@@ -2254,7 +2290,7 @@ class PoolSpec(TypedDict):
     inplace_revision: NotRequired[str | None]
     """Hash of the desired labels and taints. A change is applied to running nodes without replacing them."""
     k8s_version: NotRequired[Version | None]
-    """The Kubernetes version of `revision`."""
+    """The Kubernetes version of the pool's desired configuration (`revision`)."""
     labels: NotRequired[dict[str, str]]
     """Kubernetes labels for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
     changes.
@@ -2276,13 +2312,13 @@ class PoolSpec(TypedDict):
     node_repave_interval_s: NotRequired[int]
     """Minimum time between two node replacements, in seconds. Worker pools only. Default: 0."""
     on_drain_deadline: NotRequired[OnDrainDeadline]
-    """What to do if a drain exceeds `drain_deadline_s`. Default: `wait`."""
+    """Action to take if draining a node takes longer than `drain_deadline_s`. Default: `wait`."""
     on_no_spare: NotRequired[OnNoSpare]
-    """What an Expand First update does if no spare machine matches. Default: `wait`."""
+    """Action to take if an Expand First rolling update finds no free machine for the new node. Default: `wait`."""
     reservation: NotRequired[str | None]
     """Allocate only machines whose `reservation` has this value. If absent, allocate only unreserved machines."""
     resource_pool: str
-    """MAAS resource pool to allocate from. An empty string allows any resource pool."""
+    """MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool."""
     resumed_ms: NotRequired[int | None]
     """Time of the last resume request for this pool, in milliseconds since the Unix epoch."""
     revision: str
@@ -2292,7 +2328,7 @@ class PoolSpec(TypedDict):
     role: PoolRole
     """Whether this is the control-plane pool or a worker pool."""
     size: int
-    """Desired number of nodes."""
+    """Desired number of nodes in the pool."""
     skip_update: NotRequired[bool]
     """Do not replace outdated nodes. Worker pools only. Default: `false`."""
     spread_by: NotRequired[str | None]
@@ -2304,7 +2340,7 @@ class PoolSpec(TypedDict):
     subnet: NotRequired[str | None]
     """ID of the subnet for the pool's nodes. Default: the cluster's subnet."""
     tags: NotRequired[list[str]]
-    """MAAS tags that a machine must have. All listed tags are required."""
+    """MAAS tags that a machine must have. A machine needs all of the listed tags."""
     taints: NotRequired[list[Taint]]
     """Kubernetes taints for the nodes. The engine validates them, and the caller applies them when `inplace_revision`
     changes.
@@ -2327,7 +2363,7 @@ class PoolStatus(Data):
     rollout: Rollout
     """State of the pool's rolling update."""
     size: int
-    """Desired number of nodes."""
+    """Desired number of nodes in the pool."""
     up_to_date: int
     """Number of joined nodes that have the target revision and are in an allowed zone."""
 
@@ -2341,26 +2377,26 @@ class PoolsDocument(Data):
     """
 
     kubernetes: KubernetesWorkers | None = None
-    """Kubernetes cluster in which the machines are worker nodes. If set, each node is drained before its machine is
-    released or redeployed. Your `user_data` must join the machines to the cluster.
+    """Kubernetes cluster in which the machines are worker nodes. If you set `kubernetes`, each node is drained before
+    its machine is released or redeployed. Your `user_data` must join the machines to the cluster.
     """
     max_concurrent_deploys: int = 10
-    """Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a value that your
-    network and image servers can handle. Default: 10.
+    """Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a number of simultaneous
+    deployments that your network and image servers can handle. Default: 10.
     """
     max_lost: Pct | None = None
-    """Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds it, `apply`
-    fails before it changes anything. Accepts a number, or a percentage of the current machines (rounded down).
-    Default: no limit.
+    """Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
+    `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
+    (rounded down). Default: no limit.
     """
     name: str
-    """Name of this set of pools: 1 to 63 lowercase letters, digits and dashes. It is recorded on each machine in MAAS
-    to mark ownership.
+    """Name of this set of machine pools: 1 to 63 lowercase letters, digits and dashes. palette-maas records the name
+    on each machine in MAAS, to identify the machines that belong to the document.
     """
     pools: list[MachinePool]
     """The machine pools to manage."""
     schema_version: int = 1
-    """Version of the document format. Must be 1. Default: 1."""
+    """Version of the document format, which must be 1. Default: 1."""
 
 
 class PoolsPreview(Data):
@@ -2409,7 +2445,7 @@ class Preflight(Data):
 
 
 class PreviewOptions(TypedDict):
-    """Options for `preview`."""
+    """Options for `preview`, which plans a change without applying it."""
 
     alternatives: NotRequired[bool]
     """Also simulate the opposite rolling update strategy, and the effect of one more spare machine. Default: `true`."""
@@ -2459,31 +2495,33 @@ class Proxy(Data):
     ca_certificate: str | None = None
     """Path to the certificate of the CA that signed the proxy's TLS certificate."""
     http_proxy: str
-    """Proxy URL for `http://` requests. Put credentials in `user` and `password`, not in the URL."""
+    """Proxy URL for `http://` requests. Put the proxy's credentials in `user` and `password`, not in the URL."""
     https_proxy: str
-    """Proxy URL for `https://` requests. Put credentials in `user` and `password`, not in the URL."""
+    """Proxy URL for `https://` requests. Put the proxy's credentials in `user` and `password`, not in the URL."""
     no_proxy: list[str] = default([])
-    """Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. Must include the MAAS host, the machines'
-    domain and subnet, and the pod and service CIDRs.
+    """Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. The list must include the MAAS host, the
+    machines' domain and subnet, and the pod and service CIDRs.
     """
     password: SecretSource | None = None
-    """Where to read the password of `user` from."""
+    """Source of the password for the account in `user`."""
     user: str | None = None
-    """Username, if the proxy requires authentication. Requires `password`."""
+    """Username for a proxy that requires authentication. If you set `user`, also set `password`."""
 
 
 class ReadyCheck(Data):
     """Readiness check for the deployed machines of a pool."""
 
     port: int | None = None
-    """TCP port that must accept connections on one of the machine's IP addresses. Default: no port check."""
+    """TCP port that must accept connections, on any of a machine's IP addresses, before the machine counts as ready.
+    Default: no port check.
+    """
     replace_after_s: int | None = None
-    """Replace an in-use machine after it has been unready for this many seconds. With `same_machine`, the machine is
-    redeployed instead. Default: never.
+    """Replace an in-use machine after it has failed the readiness check for this many seconds. With `same_machine`,
+    the failing machine is redeployed instead of replaced. Default: never.
     """
     within_s: int = 900
-    """Time that a new machine has to become ready after deployment, in seconds. A machine that takes longer is
-    released, and another machine is tried. Default: 900.
+    """Time that a new machine has to become ready after deployment, in seconds. A machine that is not ready in time is
+    released, and another machine is deployed instead. Default: 900.
     """
 
 
@@ -2506,9 +2544,9 @@ class Refusal(Data):
     code: Code
     """Stable code that identifies the problem, such as `E_CAPACITY`."""
     hint: str
-    """Suggested fix. May be empty."""
+    """Suggested fix for the problem. May be empty."""
     message: str
-    """Human-readable description of the problem."""
+    """Human-readable reason why the request was rejected."""
     retry_after_ms: int | None = None
     """Time after which the same request may succeed, in milliseconds. Absent if no such time is known."""
 
@@ -2532,27 +2570,31 @@ class Repair(Data):
     """
 
     max_unhealthy: Pct = '40%'
-    """Suspend repairs while more than this number or percentage of the pool's machines are unreachable, because a
-    network failure is then more likely. The limit is never less than one machine. Default: `40%`.
+    """Suspend repairs while more than this number or percentage of the pool's machines are unreachable. Many
+    unreachable machines suggest a network failure, which repairing the machines would not fix. The limit is never
+    less than one machine. Default: `40%`.
     """
     power_cycle_after_s: int | None = None
     """Power-cycle a machine after it has been unreachable for this many seconds. Default: skip this step."""
     replace_label: str = 'nke.nvidia.com/terminate=requested-by-nvsentinel'
-    """Node label (`key=value`) that requests a replacement machine. An empty string disables such requests.
-    Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
+    """Kubernetes label (`key=value`) that you set on a node to have its machine replaced. An empty string disables
+    replacement by label. Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
     """
     restart_after_s: int | None = None
     """Shut down and restart a machine after it has been unreachable for this many seconds. Default: skip this step."""
     restart_label: str = 'nke.nvidia.com/reboot=requested-by-nvsentinel'
-    """Node label (`key=value`) that requests a restart. The label is removed after the restart. An empty string
-    disables such requests. Default: `nke.nvidia.com/reboot=requested-by-nvsentinel`.
+    """Kubernetes label (`key=value`) that you set on a node to have its machine restarted. palette-maas removes the
+    label after the restart. An empty string disables restarts by label. Default:
+    `nke.nvidia.com/reboot=requested-by-nvsentinel`.
     """
     test_after_s: int | None = None
-    """Run `tests` on a machine after it has been unreachable for this many seconds. A machine that fails is not
-    started again. Default: skip this step.
+    """Run the scripts in `repair.tests` on a machine after it has been unreachable for this many seconds. A machine
+    that fails a test is not started again. Default: skip this step.
     """
     tests: list[str] = default([])
-    """Names or tags of the MAAS testing scripts to run after `test_after_s`. Requires a MAAS admin API key."""
+    """Names or tags of the MAAS testing scripts to run on a machine that has been unreachable for `test_after_s`
+    seconds. Running the tests requires a MAAS admin API key.
+    """
 
 
 class RepairPreview(Data):
@@ -2690,7 +2732,7 @@ class RequestResizePcg(TypedDict):
     """Name of the gateway to resize."""
     kind: Literal['resize_pcg']
     size: int
-    """New number of nodes."""
+    """New number of gateway nodes."""
 
 
 class RequestResume(TypedDict):
@@ -2764,9 +2806,9 @@ class RolloutMemory(Data):
     frozen_ms: int | None = None
     """Time at which the rolling update was suspended, in milliseconds since the Unix epoch."""
     last_progress_ms: int
-    """Time of the most recent progress, such as a node becoming active or being removed."""
+    """Time of the rolling update's most recent progress, such as a node becoming active or being removed."""
     revision: str
-    """Target revision of the rolling update."""
+    """Revision (configuration hash) that the rolling update deploys."""
     started_ms: int
     """Time at which the rolling update began, in milliseconds since the Unix epoch."""
 
@@ -2860,7 +2902,7 @@ class Status(Data):
     """Status of one cluster or gateway."""
 
     conditions: list[Condition]
-    """Active conditions, such as `Degraded` or `CapacityShort`."""
+    """Active status conditions of the cluster or gateway, such as `Degraded` or `CapacityShort`."""
     last_progress_ms: int | None = None
     """Time of the most recent progress, such as a node joining, in milliseconds since the Unix epoch."""
     pools: dict[str, PoolStatus]
@@ -2870,7 +2912,7 @@ class Status(Data):
     queue_position: int | None = None
     """Position in the queue of clusters that are waiting to be provisioned, starting at 1."""
     state: State
-    """Lifecycle state, such as `running` or `updating`."""
+    """Lifecycle state of the cluster or gateway, such as `running` or `updating`."""
 
 
 class Step(Data):
@@ -2890,24 +2932,28 @@ class StepTime(TypedDict):
     deadline_s: int
     """Time after which the step counts as failed, in seconds."""
     p50_s: int
-    """Median duration, in seconds."""
+    """Median duration of the step, in seconds."""
     p90_s: int
-    """90th-percentile duration, in seconds."""
+    """90th-percentile duration of the step, in seconds."""
 
 
 class StrategyCustom(TypedDict):
-    """Set explicit limits for extra and unavailable nodes. Worker pools only."""
+    """Set your own limits for extra and unavailable nodes during a rolling update. A control plane cannot use custom
+    limits.
+    """
 
     custom: StrategyCustomCustom
 
 
 class StrategyCustomCustom(TypedDict):
     max_surge: Pct
-    """Maximum number of nodes above the pool's size during an update. Accepts a number or a percentage (rounded
-    up).
+    """Maximum number of extra nodes, beyond the pool's size, during a rolling update. The limit is a number, or a
+    percentage of the pool's size (rounded up).
     """
     max_unavailable: Pct
-    """Maximum number of unavailable nodes during an update. Accepts a number or a percentage (rounded down)."""
+    """Maximum number of unavailable nodes during a rolling update. The limit is a number, or a percentage of the
+    pool's size (rounded down).
+    """
 
 
 class Subnet(TypedDict):
@@ -2982,7 +3028,9 @@ class Unblock(Data):
     """An event or operator action that would end a wait."""
 
     args: dict[str, Any]
-    """Details, such as the node name, the expected time (`at_ms`, `eta_ms`) or the operator's task (`do`)."""
+    """Details of what the engine is waiting for, such as the node name, the expected time (`at_ms`, `eta_ms`) or the
+    operator's task (`do`).
+    """
     kind: UnblockKind
     """What the engine is waiting for, such as a machine or an approval."""
 
@@ -3023,62 +3071,70 @@ class WorkerPoolDocument(Data):
     """One entry of `workers` in a cluster document: a pool of identically configured worker nodes."""
 
     drain_deadline_s: int = 900
-    """Time allowed for draining a node, in seconds. Palette ignores it. Default: 900."""
+    """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
     erase: Erase = 'none'
-    """How to erase the disks when a machine is released: `none`, `quick` or `secure`. Only the engine uses it. With
-    Palette and Cluster API, the MAAS settings apply. Default: `none`.
+    """How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
+    `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    `none`.
     """
     in_memory: bool = False
-    """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. Requires Cluster API, at least
-    16 GiB of memory, and MAAS 3.5.10, 3.6.3 or 3.7.1. Default: `false`.
+    """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
+    API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
+    series. Default: `false`.
     """
     labels: dict[str, str] = default({})
     """Kubernetes labels to set on the pool's nodes. Default: none."""
     machines: MachineRequirements
     """Constraints for allocating the pool's MAAS machines."""
     max_parallel: int = 1
-    """Maximum number of nodes that are replaced at the same time. Palette uses only `rolling_update` for this.
-    Default: 1.
+    """Maximum number of nodes that are replaced at the same time. Palette takes its limit from `rolling_update`
+    instead of this field. Default: 1.
     """
     max_size: int | None = None
-    """Maximum number of nodes for autoscaling. Requires `min_size`, and an autoscaler that runs in the cluster."""
+    """Maximum number of nodes for autoscaling. Autoscaling also requires `min_size`, and a cluster autoscaler that
+    runs in the cluster.
+    """
     max_unhealthy: Pct = '40%'
     """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-    API, 0 disables replacement. Palette ignores it. Default: `40%`.
+    API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field. Default: `40%`.
     """
     min_size: int | None = None
-    """Minimum number of nodes for autoscaling. Requires `max_size`."""
+    """Minimum number of nodes for autoscaling. If you set this field, also set `max_size`."""
     name: str
-    """Name of the pool, which must be unique in the cluster. The engine names its nodes `{name}-1`, `{name}-2` and so
-    on.
+    """Name of the pool, which must be unique in the cluster. With `managed_by: engine`, the pool's nodes are named
+    `{name}-1`, `{name}-2` and so on.
     """
     node_repave_interval_s: int = 0
     """Minimum time between two node replacements, in seconds. Default: 0."""
     on_drain_deadline: OnDrainDeadline = 'wait'
-    """What to do if a drain exceeds `drain_deadline_s`: `wait` for it, or `force` the node's removal despite
-    PodDisruptionBudgets. Palette ignores it. Default: `wait`.
+    """Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
+    node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
     """
     on_no_spare: OnNoSpare = 'wait'
-    """What an Expand First update does if no spare machine matches: `wait`, `fallback_contract` or `refuse`. Palette
-    and Cluster API always wait once the update has started. Default: `wait`.
+    """Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
+    `fallback_contract` or `refuse`. After an update has started, Palette and Cluster API always wait for a free
+    machine. Default: `wait`.
     """
     on_vm_hosts: bool = False
-    """Run the nodes as virtual machines that MAAS creates on its VM hosts. `machines` then sets the size of each VM,
-    with a 60 GB disk by default. Its resource pool, zones and tags select the hosts. Default: `false`.
+    """Run the nodes as virtual machines that MAAS creates on its VM hosts. For virtual nodes, the minimums in
+    `machines` set the size of each VM, and the disk defaults to 60 GB. The resource pool, zones and tags in
+    `machines` select the VM hosts. Default: `false`.
     """
     remove_first: list[str] = default([])
-    """Hostnames of the nodes to remove first when the pool is scaled down. By default, the back end chooses the nodes."""
+    """Hostnames of the nodes to remove first when the pool is scaled down. By default, Palette or Cluster API chooses
+    which nodes to remove.
+    """
     rolling_update: Strategy = 'expand_first'
     """Strategy for replacing outdated nodes: `expand_first`, `contract_first`, or `custom` with `max_surge` and
     `max_unavailable`. Default: `expand_first`.
     """
     size: int
-    """Number of nodes. If `min_size` and `max_size` are set, this is only the initial size, and the cluster autoscaler
-    changes it afterwards.
+    """Number of nodes in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and the
+    cluster autoscaler resizes the pool afterwards.
     """
     skip_update: bool = False
-    """Do not replace the pool's outdated nodes. With Palette, the nodes keep their versions until you set this back to
-    `false`, and are replaced then. Default: `false`.
+    """Do not replace the pool's outdated nodes. With Palette, the pool's nodes keep their current versions while this
+    field is `true`, and are replaced when you set it to `false`. Default: `false`.
     """
     taints: list[Taint] = default([])
     """Kubernetes taints to set on the pool's nodes. Default: none."""
@@ -3094,13 +3150,13 @@ class World(TypedDict):
     desired: NotRequired[Desired]
     """Desired state of all clusters and gateways."""
     memory: NotRequired[Memory | Mapping[str, Any]]
-    """The `memory` of the previous decision. Losing it is safe."""
+    """The `memory` from the engine's previous decision, which holds timers and failure counts. You can safely omit it."""
     now_ms: int
     """The caller's current time, in milliseconds since the Unix epoch."""
     observed: NotRequired[Observed]
     """Observed state of MAAS, Kubernetes and etcd."""
     policy: NotRequired[Policy]
-    """Limits, timeouts and step durations."""
+    """Limits, timeouts and step durations that the engine uses for its decisions."""
 
 
 Action = Union["ActionAllocate", "ActionDeploy", "ActionRecord", "ActionAttachEndpoint", "ActionDetachEndpoint", "ActionDrain", "ActionCancelDrain", "ActionMoveEtcdLeader", "ActionRemoveEtcdMember", "ActionRelease", "ActionDeleteNodeObject", "ActionPowerOn", "ActionPowerCycle", "ActionApplyInPlace", "ActionFinishDeleted", "ActionNotify", "ActionUnknown"]
@@ -3132,7 +3188,7 @@ DeployMode = Literal['init', 'join_control_plane', 'join_worker']
 DiagnosticCode = Literal['ClockWentBackwards', 'ClockJumpedForward', 'ClockHwmReset', 'ObservationFromFuture', 'Unmanaged', 'MachineNotListed', 'TimeInFuture', 'MachineOwnedTwice', 'DuplicateId', 'UnknownPool', 'LimitExceeded']
 """Types of inconsistency in the engine's input."""
 DrainBy = Literal['none', 'engine', 'operator']
-"""Who started a node's drain."""
+"""The party that started draining a node."""
 DrainState = Literal['done', 'blocked', 'running']
 """Progress of a node's drain."""
 Erase = Literal['none', 'quick', 'secure']
@@ -3158,15 +3214,15 @@ MachineStatus = Literal['new', 'commissioning', 'failed_commissioning', 'missing
 (`Failed deployment`) are also accepted on input.
 """
 Maintenance = Literal['none', 'locked', 'cordoned']
-"""An operator's override for a node."""
+"""A maintenance state that an operator sets on a node, which limits what the engine does with the node."""
 ManagedBy = Literal['engine', 'palette', 'cluster_api']
 """The back end that creates and updates a cluster or gateway."""
 MemberKind = Literal['voter', 'learner']
 """Whether an etcd member is a voter or a learner."""
 OnDrainDeadline = Literal['wait', 'force']
-"""What to do if a drain exceeds its deadline."""
+"""Action to take if draining a node takes longer than the pool's drain deadline."""
 OnNoSpare = Literal['wait', 'fallback_contract', 'refuse']
-"""What an Expand First update does if no spare machine matches the pool."""
+"""Action to take if an Expand First rolling update finds no free machine for the new node."""
 OwnerRule = Union["Literal['none']", "OwnerRuleIs"]
 """The owner that a guard requires a machine to have."""
 Pct = Union["int", "str"]
@@ -3180,7 +3236,7 @@ Power = Literal['on', 'off', 'error', 'unknown']
 Purpose = Literal['apply', 'delete', 'service']
 """What an agreement is for."""
 RecordField = Literal['joined_ms', 'provisioned_ms', 'update_started_ms', 'requested_ms']
-"""The timestamp that a `Record` action stores."""
+"""Identifies which timestamp a `Record` action stores."""
 Repave = Literal['approved', 'pending', 'reverted']
 """Approval state of a repave, which is a change that replaces nodes."""
 Request = Union["RequestCreate", "RequestUpdate", "RequestDelete", "RequestAbort", "RequestForceDelete", "RequestPause", "RequestResume", "RequestApproveRepave", "RequestRevertRepave", "RequestBeginMaintenance", "RequestEndMaintenance", "RequestConfirmOff", "RequestCreatePcg", "RequestResizePcg", "RequestUpgradePcg", "RequestDeletePcg"]

@@ -98,7 +98,7 @@ def _main() -> None:
     parser.add_argument("--port", type=int, default=0, help="port on 127.0.0.1; any free one by default")
     parser.add_argument("--speed", type=float, default=1.0, help="simulated seconds per second; 1 by default")
     parser.add_argument("--seed", type=int, default=0, help="seed of everything random; 0 by default")
-    parser.add_argument("--machines", type=int, default=0, help="so many machines; the recorded ones by default")
+    parser.add_argument("--machines", type=int, default=0, help="number of simulated machines (default: the built-in sample inventory)")
     parser.add_argument("--tls", action="store_true", help="serve HTTPS; the line SSL_CERT_FILE names its certificate")
     options = vars(parser.parse_args())
     # A shell starts what runs in the background with Ctrl-C ignored.

@@ -65,7 +65,7 @@ class Bcache(Model):
 
     @property
     def human_size(self) -> str:
-        """The size as human-readable text."""
+        """The size of the bcache, as human-readable text."""
         return self._get("human_size")
 
     @property

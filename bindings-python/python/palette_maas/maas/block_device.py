@@ -54,7 +54,7 @@ class BlockDevice(Model):
 
     @property
     def path(self) -> str:
-        """The device path under `/dev`."""
+        """The path of the block device under `/dev`."""
         return self._get("path")
 
     @property
@@ -84,17 +84,17 @@ class BlockDevice(Model):
 
     @property
     def block_size(self) -> int:
-        """The block size, in bytes."""
+        """The disk's block size, in bytes."""
         return self._get("block_size")
 
     @property
     def available_size(self) -> int:
-        """The unused space, in bytes."""
+        """The unused space on the block device, in bytes."""
         return self._get("available_size")
 
     @property
     def used_size(self) -> int:
-        """The used space, in bytes."""
+        """The used space on the block device, in bytes."""
         return self._get("used_size")
 
     @property
@@ -252,7 +252,7 @@ class BlockDevices(Handle):
             serial: The disk's serial number.
             id_path: A persistent device path, such as one under `/dev/disk/by-id`.
             size: The size of the block device, in bytes.
-            block_size: The block size, in bytes.
+            block_size: The disk's block size, in bytes.
             numa_node: The index of the NUMA node that the block device is attached to.
             uuid: The UUID of the block device. Only virtual devices have one.
             extra: Additional request parameters that this version has no argument for.
@@ -527,7 +527,7 @@ class AsyncBlockDevices(Handle):
             serial: The disk's serial number.
             id_path: A persistent device path, such as one under `/dev/disk/by-id`.
             size: The size of the block device, in bytes.
-            block_size: The block size, in bytes.
+            block_size: The disk's block size, in bytes.
             numa_node: The index of the NUMA node that the block device is attached to.
             uuid: The UUID of the block device. Only virtual devices have one.
             extra: Additional request parameters that this version has no argument for.

@@ -16,8 +16,8 @@ BootResourceType = Literal["Synced", "Uploaded"]
 
 A newer server may return other values.
 
-* `Synced`: Synced from a boot source.
-* `Uploaded`: Uploaded by a user.
+* `Synced`: MAAS synced the image from a boot source.
+* `Uploaded`: A user uploaded the image.
 """
 
 
@@ -28,7 +28,7 @@ class BootResource(Model):
 
     @property
     def id(self) -> int:
-        """The ID of the image."""
+        """The ID of the boot image."""
         return self._get("id")
 
     @property
@@ -101,7 +101,7 @@ class BootResourceFile(Model):
 
     @property
     def filename(self) -> str:
-        """The file name."""
+        """The name of this file of the boot image."""
         return self._get("filename")
 
     @property

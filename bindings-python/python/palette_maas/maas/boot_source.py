@@ -79,7 +79,7 @@ class BootSourceSelection(Model):
 
     @property
     def id(self) -> int:
-        """The ID of the selection."""
+        """The ID of the image selection."""
         return self._get("id")
 
     @property
@@ -149,7 +149,7 @@ class BootSourceSelections(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Gets a selection. Requires an administrator.
+        """Gets an image selection of the boot source. Requires an administrator.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -211,7 +211,7 @@ class BootSourceSelections(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Updates a selection. Requires an administrator.
+        """Updates an image selection of the boot source. Requires an administrator.
 
         Args:
             os: The operating system, such as `ubuntu`.
@@ -284,7 +284,7 @@ class AsyncBootSourceSelections(Handle):
         *,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Gets a selection. Requires an administrator.
+        """Gets an image selection of the boot source. Requires an administrator.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -346,7 +346,7 @@ class AsyncBootSourceSelections(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSourceSelection:
-        """Updates a selection. Requires an administrator.
+        """Updates an image selection of the boot source. Requires an administrator.
 
         Args:
             os: The operating system, such as `ubuntu`.
@@ -428,7 +428,7 @@ class BootSources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSource:
-        """Adds a source. Requires an administrator.
+        """Adds a boot source from which MAAS imports images. Requires an administrator.
 
         Args:
             keyring_filename: The path, on the region controller, of the GPG keyring that verifies the images.
@@ -548,7 +548,7 @@ class AsyncBootSources(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootSource:
-        """Adds a source. Requires an administrator.
+        """Adds a boot source from which MAAS imports images. Requires an administrator.
 
         Args:
             keyring_filename: The path, on the region controller, of the GPG keyring that verifies the images.

@@ -74,7 +74,7 @@ class CacheSets(Handle):
 
     @checked
     def get(self, cache_set: int | CacheSet, *, timeout: float | timedelta | None = None) -> CacheSet:
-        """Gets a cache set.
+        """Gets a bcache cache set.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -179,7 +179,7 @@ class AsyncCacheSets(Handle):
 
     @checked
     async def get(self, cache_set: int | CacheSet, *, timeout: float | timedelta | None = None) -> CacheSet:
-        """Gets a cache set.
+        """Gets a bcache cache set.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

@@ -48,6 +48,6 @@ class InterfaceConstraint(TypedDict):
     tag: NotRequired[str]
     """A tag that the interface must have."""
     min_link_speed: NotRequired[int]
-    """Minimum link speed, in Mbit/s."""
+    """Minimum link speed of the interface, in Mbit/s."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -19,17 +19,17 @@ class Controller(Model):
 
     @property
     def system_id(self) -> str:
-        """The system ID: a permanent six-character identifier."""
+        """The controller's system ID, a permanent six-character identifier."""
         return self._get("system_id")
 
     @property
     def hostname(self) -> str:
-        """The hostname, without the domain."""
+        """The controller's hostname, without the domain."""
         return self._get("hostname")
 
     @property
     def fqdn(self) -> str:
-        """The fully qualified domain name."""
+        """The controller's fully qualified domain name."""
         return self._get("fqdn")
 
     @property
@@ -79,12 +79,12 @@ class Controller(Model):
 
     @property
     def architecture(self) -> str | None:
-        """The architecture, such as `amd64/generic`."""
+        """The controller's CPU architecture, such as `amd64/generic`."""
         return self._get("architecture")
 
     @property
     def cpu_count(self) -> int:
-        """The number of CPU cores."""
+        """The number of CPU cores in the controller."""
         return self._get("cpu_count")
 
     @property
@@ -94,7 +94,7 @@ class Controller(Model):
 
     @property
     def memory(self) -> int:
-        """The amount of memory, in MiB."""
+        """The controller's memory, in MiB."""
         return self._get("memory")
 
     @property
@@ -154,17 +154,17 @@ class Controller(Model):
 
     @property
     def commissioning_status_name(self) -> str:
-        """The display name of `commissioning_status`."""
+        """The display name of the status of the commissioning scripts (`commissioning_status`)."""
         return self._get("commissioning_status_name")
 
     @property
     def testing_status(self) -> maas.ScriptStatus:
-        """The overall status of the hardware tests."""
+        """The overall status of the controller's hardware tests."""
         return self._get("testing_status")
 
     @property
     def testing_status_name(self) -> str:
-        """The display name of `testing_status`."""
+        """The display name of the status of the hardware tests (`testing_status`)."""
         return self._get("testing_status_name")
 
     @property
@@ -174,7 +174,7 @@ class Controller(Model):
 
     @property
     def cpu_test_status_name(self) -> str:
-        """The display name of `cpu_test_status`."""
+        """The display name of the status of the CPU tests (`cpu_test_status`)."""
         return self._get("cpu_test_status_name")
 
     @property
@@ -184,7 +184,7 @@ class Controller(Model):
 
     @property
     def memory_test_status_name(self) -> str:
-        """The display name of `memory_test_status`."""
+        """The display name of the status of the memory tests (`memory_test_status`)."""
         return self._get("memory_test_status_name")
 
     @property
@@ -194,7 +194,7 @@ class Controller(Model):
 
     @property
     def network_test_status_name(self) -> str:
-        """The display name of `network_test_status`."""
+        """The display name of the status of the network tests (`network_test_status`)."""
         return self._get("network_test_status_name")
 
     @property
@@ -204,7 +204,7 @@ class Controller(Model):
 
     @property
     def storage_test_status_name(self) -> str:
-        """The display name of `storage_test_status`."""
+        """The display name of the status of the storage tests (`storage_test_status`)."""
         return self._get("storage_test_status_name")
 
     @property
@@ -214,7 +214,7 @@ class Controller(Model):
 
     @property
     def interface_test_status_name(self) -> str:
-        """The display name of `interface_test_status`."""
+        """The display name of the status of the interface tests (`interface_test_status`)."""
         return self._get("interface_test_status_name")
 
     @property
@@ -224,7 +224,7 @@ class Controller(Model):
 
     @property
     def other_test_status_name(self) -> str:
-        """The display name of `other_test_status`."""
+        """The display name of the status of tests in no other category (`other_test_status`)."""
         return self._get("other_test_status_name")
 
     @property
@@ -234,7 +234,7 @@ class Controller(Model):
 
     @property
     def node_type_name(self) -> str:
-        """The display name of `node_type`."""
+        """The display name of the node type (`node_type`)."""
         return self._get("node_type_name")
 
     @property
@@ -319,8 +319,8 @@ class RackControllers(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -335,7 +335,7 @@ class RackControllers(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -818,8 +818,8 @@ class AsyncRackControllers(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -834,7 +834,7 @@ class AsyncRackControllers(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -1317,8 +1317,8 @@ class RegionControllers(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -1333,7 +1333,7 @@ class RegionControllers(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -1598,8 +1598,8 @@ class AsyncRegionControllers(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -1614,7 +1614,7 @@ class AsyncRegionControllers(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.

@@ -22,7 +22,7 @@ class Applied(Model):
 
     @property
     def hostname(self) -> str:
-        """The hostname of the machine."""
+        """The hostname of the machine that the description was applied to."""
         return self._get("hostname")
 
     @property
@@ -64,11 +64,11 @@ class BondDescription(TypedDict):
     name: str
     """The name of the bond, such as `bond0`."""
     parents: NotRequired[str | Sequence[str]]
-    """The names of the member interfaces."""
+    """The names of the interfaces to bond."""
     mode: NotRequired[maas.BondMode]
-    """The bonding mode."""
+    """The Linux bonding mode of the bond."""
     mtu: NotRequired[int]
-    """The MTU, in bytes."""
+    """The bond's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
     """The subnet links (IP configuration) of the interface."""
     extra: NotRequired[Mapping[str, Any]]
@@ -85,7 +85,7 @@ class BridgeDescription(TypedDict):
     kind: NotRequired[maas.BridgeType]
     """The bridge type: a standard Linux bridge or Open vSwitch."""
     mtu: NotRequired[int]
-    """The MTU, in bytes."""
+    """The bridge's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
     """The subnet links (IP configuration) of the interface."""
     extra: NotRequired[Mapping[str, Any]]
@@ -147,7 +147,7 @@ class DiskDescription(TypedDict):
     way.
     """
     model: NotRequired[str]
-    """Matches a disk of this model."""
+    """Selects a disk of this model."""
     serial: NotRequired[str]
     """Matches the disk with this serial number. Exactly one disk must have it."""
     id_path: NotRequired[str]
@@ -161,7 +161,7 @@ class DiskDescription(TypedDict):
     tags: NotRequired[str | Sequence[str]]
     """Tags that the disk must have, such as `ssd`. All must match."""
     boot: NotRequired[bool]
-    """Whether this is the boot disk."""
+    """Whether the disk is the machine's boot disk."""
     partitions: NotRequired[Sequence[PartitionDescription | Mapping[str, Any]]]
     """The disk's partitions, in order from the first. Additional existing partitions are kept. If they cannot be kept,
     the description is rejected.
@@ -182,7 +182,7 @@ class FilesystemDescription(TypedDict):
     label: NotRequired[str]
     """The filesystem label."""
     mount_point: NotRequired[str]
-    """The mount point."""
+    """The path at which to mount the filesystem."""
     mount_options: NotRequired[str]
     """The mount options, as in `/etc/fstab`."""
     extra: NotRequired[Mapping[str, Any]]
@@ -199,13 +199,13 @@ class InterfaceDescription(TypedDict):
     name: str
     """The name that other entries in the description use to refer to this interface."""
     mac_address: NotRequired[str]
-    """Matches the interface with this MAC address."""
+    """Selects the interface that has this MAC address."""
     min_link_speed: NotRequired[int]
-    """Minimum link speed, in Mbit/s."""
+    """Minimum link speed of the interface, in Mbit/s."""
     vlan: NotRequired[int | maas.Vlan]
     """The interface's VLAN, as a VID or a MAAS VLAN ID. Default: the VLAN of its first subnet."""
     mtu: NotRequired[int]
-    """The MTU, in bytes."""
+    """The interface's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
     """The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
     one link with the mode `link_up`.
@@ -218,11 +218,11 @@ class LinkDescription(TypedDict):
     """The desired IP configuration of an interface on one subnet."""
 
     mode: maas.LinkMode
-    """How the IP address is assigned."""
+    """How the interface is assigned an IP address on the subnet."""
     subnet: NotRequired[str | maas.Subnet]
-    """The ID, CIDR or name of the subnet."""
+    """The ID, CIDR or name of the subnet to link the interface to."""
     ip_address: NotRequired[str]
-    """The IP address, for a static link."""
+    """The IP address to assign, if the link's mode is static."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -252,7 +252,7 @@ class Planned(Model):
 
     @property
     def hostname(self) -> str:
-        """The hostname of the machine."""
+        """The hostname of the machine that the plan is for."""
         return self._get("hostname")
 
     @property
@@ -277,7 +277,7 @@ class RaidDescription(TypedDict):
     name: str
     """The name of the RAID, such as `md0`."""
     level: maas.RaidLevel
-    """The RAID level."""
+    """The RAID level of the array."""
     devices: NotRequired[str | Sequence[str]]
     """The names of the member disks and partitions."""
     spare_devices: NotRequired[str | Sequence[str]]
@@ -296,7 +296,7 @@ class VlanDescription(TypedDict):
     vlan: int | maas.Vlan
     """The VLAN, as a VID or a MAAS VLAN ID."""
     mtu: NotRequired[int]
-    """The MTU, in bytes."""
+    """The VLAN interface's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
     """The subnet links (IP configuration) of the interface."""
     extra: NotRequired[Mapping[str, Any]]

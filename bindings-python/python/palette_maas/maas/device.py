@@ -24,12 +24,12 @@ class Device(Model):
 
     @property
     def hostname(self) -> str:
-        """The hostname, without the domain."""
+        """The device's hostname, without the domain."""
         return self._get("hostname")
 
     @property
     def fqdn(self) -> str:
-        """The fully qualified domain name."""
+        """The device's fully qualified domain name."""
         return self._get("fqdn")
 
     @property
@@ -54,7 +54,7 @@ class Device(Model):
 
     @property
     def workload_annotations(self) -> dict[str, str]:
-        """Key-value annotations set by the owner."""
+        """The key-value workload annotations that the device's owner has set."""
         return self._get("workload_annotations")
 
     @property
@@ -94,7 +94,7 @@ class Device(Model):
 
     @property
     def node_type_name(self) -> str:
-        """The display name of `node_type`."""
+        """The display name of the node type (`node_type`)."""
         return self._get("node_type_name")
 
     @property
@@ -179,8 +179,8 @@ class Devices(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -195,7 +195,7 @@ class Devices(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -315,7 +315,7 @@ class Devices(Calls):
         """Updates a device. You must be its owner or an admin.
 
         Args:
-            hostname: The hostname, without the domain.
+            hostname: The device's hostname, without the domain.
             description: A description of the device. `None` clears it.
             domain: The name of the DNS domain.
             parent: The system ID of the parent node. Deleting the parent also deletes the device. MAAS can change the
@@ -565,8 +565,8 @@ class AsyncDevices(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -581,7 +581,7 @@ class AsyncDevices(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -701,7 +701,7 @@ class AsyncDevices(Calls):
         """Updates a device. You must be its owner or an admin.
 
         Args:
-            hostname: The hostname, without the domain.
+            hostname: The device's hostname, without the domain.
             description: A description of the device. `None` clears it.
             domain: The name of the DNS domain.
             parent: The system ID of the parent node. Deleting the parent also deletes the device. MAAS can change the

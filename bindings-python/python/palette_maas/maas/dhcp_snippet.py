@@ -80,7 +80,7 @@ class DhcpSnippetRevision(Model):
 
     @property
     def id(self) -> int:
-        """The ID of the revision."""
+        """The ID of this revision of the DHCP snippet."""
         return self._get("id")
 
     @property
@@ -90,7 +90,7 @@ class DhcpSnippetRevision(Model):
 
     @property
     def created(self) -> datetime | None:
-        """When the revision was created."""
+        """When this revision of the DHCP snippet was created."""
         return self._get("created")
 
 

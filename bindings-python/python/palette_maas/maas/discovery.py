@@ -24,12 +24,12 @@ class Discovery(Model):
 
     @property
     def ip(self) -> str:
-        """The observed IP address."""
+        """The IP address of the discovered host."""
         return self._get("ip")
 
     @property
     def mac_address(self) -> str:
-        """The observed MAC address."""
+        """The MAC address of the discovered host."""
         return self._get("mac_address")
 
     @property
@@ -39,17 +39,17 @@ class Discovery(Model):
 
     @property
     def hostname(self) -> str | None:
-        """The hostname, if the host announced one."""
+        """The hostname of the discovered host, if the host announced one."""
         return self._get("hostname")
 
     @property
     def fabric_name(self) -> str:
-        """The fabric's name."""
+        """The name of the fabric on which the host was observed."""
         return self._get("fabric_name")
 
     @property
     def vid(self) -> int | None:
-        """The 802.1Q VLAN ID (VID)."""
+        """The 802.1Q ID (VID) of the VLAN on which the host was observed."""
         return self._get("vid")
 
     @property
@@ -85,12 +85,12 @@ class Observer(Model):
 
     @property
     def interface_id(self) -> int:
-        """The ID of the interface."""
+        """The ID of the controller interface that observed the host."""
         return self._get("interface_id")
 
     @property
     def interface_name(self) -> str:
-        """The interface's name."""
+        """The name of the controller interface that observed the host."""
         return self._get("interface_name")
 
 
@@ -101,7 +101,7 @@ class ScanResult(Model):
 
     @property
     def result(self) -> str:
-        """A human-readable summary of the result."""
+        """A human-readable summary of the network scan request's result."""
         return self._get("result")
 
     @property
@@ -202,7 +202,7 @@ class Discoveries(Calls):
 
         Args:
             mdns: Whether to clear hostnames learned through mDNS.
-            neighbours: Whether to clear observed neighbours.
+            neighbours: Whether to clear the observed neighbours (IP and MAC address pairs).
             all: Whether to clear both mDNS hostnames and neighbours.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -330,7 +330,7 @@ class AsyncDiscoveries(Calls):
 
         Args:
             mdns: Whether to clear hostnames learned through mDNS.
-            neighbours: Whether to clear observed neighbours.
+            neighbours: Whether to clear the observed neighbours (IP and MAC address pairs).
             all: Whether to clear both mDNS hostnames and neighbours.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

@@ -24,7 +24,7 @@ class DnsRecord(Model):
 
     @property
     def fqdn(self) -> str:
-        """The fully qualified domain name."""
+        """The DNS record's fully qualified domain name."""
         return self._get("fqdn")
 
     @property
@@ -34,7 +34,7 @@ class DnsRecord(Model):
 
     @property
     def rrdata(self) -> str:
-        """The record data."""
+        """The value of the DNS record, such as the target of a CNAME record."""
         return self._get("rrdata")
 
     @property
@@ -137,8 +137,8 @@ class DnsRecords(Calls):
 
         Args:
             rrtype: The record type, such as `CNAME` or `TXT`.
-            rrdata: The record data.
-            ttl: The TTL, in seconds.
+            rrdata: The value of the DNS record, such as the target of a CNAME record.
+            ttl: The DNS record's TTL, in seconds.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -255,8 +255,8 @@ class AsyncDnsRecords(Calls):
 
         Args:
             rrtype: The record type, such as `CNAME` or `TXT`.
-            rrdata: The record data.
-            ttl: The TTL, in seconds.
+            rrdata: The value of the DNS record, such as the target of a CNAME record.
+            ttl: The DNS record's TTL, in seconds.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

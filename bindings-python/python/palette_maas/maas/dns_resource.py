@@ -24,7 +24,7 @@ class DnsResource(Model):
 
     @property
     def fqdn(self) -> str:
-        """The fully qualified domain name."""
+        """The DNS resource's fully qualified domain name."""
         return self._get("fqdn")
 
     @property
@@ -39,7 +39,7 @@ class DnsResource(Model):
 
     @property
     def resource_records(self) -> list[ResourceRecord]:
-        """The records other than address records."""
+        """The DNS records of this name, excluding its A and AAAA (address) records."""
         return self._get("resource_records")
 
     @property
@@ -60,7 +60,7 @@ class ResourceRecord(Model):
 
     @property
     def rrdata(self) -> str:
-        """The record data."""
+        """The value of the DNS record, such as the target of a CNAME record."""
         return self._get("rrdata")
 
     @property
@@ -189,7 +189,7 @@ class DnsResources(Calls):
         """Updates a DNS resource. Requires an administrator.
 
         Args:
-            fqdn: The new fully qualified domain name.
+            fqdn: The DNS resource's new fully qualified domain name.
             ip_addresses: The IP addresses that the name resolves to.
             address_ttl: The TTL of the address records, in seconds. `None` clears it.
             extra: Additional request parameters that this version has no argument for.
@@ -314,7 +314,7 @@ class AsyncDnsResources(Calls):
         """Updates a DNS resource. Requires an administrator.
 
         Args:
-            fqdn: The new fully qualified domain name.
+            fqdn: The DNS resource's new fully qualified domain name.
             ip_addresses: The IP addresses that the name resolves to.
             address_ttl: The TTL of the address records, in seconds. `None` clears it.
             extra: Additional request parameters that this version has no argument for.

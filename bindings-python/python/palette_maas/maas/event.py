@@ -45,7 +45,7 @@ class Event(_by_hand.Event):
 
     @property
     def hostname(self) -> str:
-        """The node's hostname."""
+        """The hostname of the node that the event concerns."""
         return self._get("hostname")
 
     @property
@@ -124,7 +124,7 @@ class Events(Calls):
             zone: Only events for nodes in these availability zones.
             agent_name: Only events for machines that were allocated with this agent name.
             owner: Only events caused by this user.
-            level: Minimum log level. Default: `INFO`.
+            level: Minimum log level of the events to return. Default: `INFO`.
             limit: Maximum number of events to return, up to 1000. Default: 100.
             after: Only events with an ID greater than this.
             before: Only events with an ID less than this.
@@ -174,7 +174,7 @@ class Events(Calls):
             zone: Only events for nodes in these availability zones.
             agent_name: Only events for machines that were allocated with this agent name.
             owner: Only events caused by this user.
-            level: Minimum log level. Default: `INFO`.
+            level: Minimum log level of the events to return. Default: `INFO`.
             limit: Maximum number of events to return, up to 1000. Default: 100.
             after: Only events with an ID greater than this.
             before: Only events with an ID less than this.
@@ -233,7 +233,7 @@ class AsyncEvents(Calls):
             zone: Only events for nodes in these availability zones.
             agent_name: Only events for machines that were allocated with this agent name.
             owner: Only events caused by this user.
-            level: Minimum log level. Default: `INFO`.
+            level: Minimum log level of the events to return. Default: `INFO`.
             limit: Maximum number of events to return, up to 1000. Default: 100.
             after: Only events with an ID greater than this.
             before: Only events with an ID less than this.
@@ -283,7 +283,7 @@ class AsyncEvents(Calls):
             zone: Only events for nodes in these availability zones.
             agent_name: Only events for machines that were allocated with this agent name.
             owner: Only events caused by this user.
-            level: Minimum log level. Default: `INFO`.
+            level: Minimum log level of the events to return. Default: `INFO`.
             limit: Maximum number of events to return, up to 1000. Default: 100.
             after: Only events with an ID greater than this.
             before: Only events with an ID less than this.

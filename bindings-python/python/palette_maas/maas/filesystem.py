@@ -28,7 +28,7 @@ class Filesystem(Model):
 
     @property
     def mount_point(self) -> str | None:
-        """The mount point."""
+        """The path at which the filesystem is mounted."""
         return self._get("mount_point")
 
     @property

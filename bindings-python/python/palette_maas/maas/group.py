@@ -66,12 +66,12 @@ class GroupMember(Model):
 
     @property
     def username(self) -> str:
-        """The username."""
+        """The username of the group member."""
         return self._get("username")
 
     @property
     def email(self) -> str:
-        """The user's email address."""
+        """The email address of the group member."""
         return self._get("email")
 
 

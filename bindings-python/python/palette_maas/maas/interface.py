@@ -20,7 +20,7 @@ A newer server may return other values.
 * `active-backup`: One member is active, and another takes over if it fails.
 * `balance-rr`: Packets are sent over the members in round-robin order.
 * `balance-xor`: A hash of the source and destination selects the member.
-* `broadcast`: Every packet is sent over all members.
+* `broadcast`: The bond sends every packet over all of its member interfaces.
 * `802.3ad`: IEEE 802.3ad link aggregation (LACP). Requires switch support.
 * `balance-tlb`: Outgoing traffic is balanced across the members by load.
 * `balance-alb`: Outgoing and incoming traffic is balanced across the members by load.
@@ -68,9 +68,9 @@ XmitHashPolicy = Literal["layer2", "layer2+3", "layer3+4", "encap2+3", "encap3+4
 
 A newer server may return other values.
 
-* `layer2`: Hashes the MAC addresses.
-* `layer2+3`: Hashes the MAC and IP addresses.
-* `layer3+4`: Hashes the IP addresses and ports.
+* `layer2`: Selects the bond member for a packet by hashing the MAC addresses.
+* `layer2+3`: Selects the bond member for a packet by hashing the MAC and IP addresses.
+* `layer3+4`: Selects the bond member for a packet by hashing the IP addresses and ports.
 * `encap2+3`: Hashes the inner MAC and IP addresses of encapsulated traffic.
 * `encap3+4`: Hashes the inner IP addresses and ports of encapsulated traffic.
 """
@@ -83,7 +83,7 @@ class DiscoveredAddress(Model):
 
     @property
     def ip_address(self) -> str | None:
-        """The discovered IP address."""
+        """The IP address that MAAS discovered on the interface."""
         return self._get("ip_address")
 
     @property
@@ -164,7 +164,7 @@ class Interface(Model):
 
     @property
     def effective_mtu(self) -> int:
-        """The effective MTU, in bytes."""
+        """The interface's effective MTU, in bytes."""
         return self._get("effective_mtu")
 
     @property
@@ -225,17 +225,17 @@ class Link(Model):
 
     @property
     def id(self) -> int:
-        """The ID of the link."""
+        """The ID of this link between the interface and a subnet."""
         return self._get("id")
 
     @property
     def mode(self) -> LinkMode:
-        """How the IP address is assigned."""
+        """How the interface is assigned an IP address on the subnet."""
         return self._get("mode")
 
     @property
     def ip_address(self) -> str | None:
-        """The IP address, if one is assigned."""
+        """The IP address of the link, if one is assigned."""
         return self._get("ip_address")
 
     @property
@@ -305,7 +305,7 @@ class Interfaces(Handle):
             name: The interface name. Default: `eth` followed by a number.
             vlan: The MAAS ID of the VLAN. If omitted, the interface is disconnected.
             tags: The tags of the interface.
-            mtu: The MTU, in bytes.
+            mtu: The interface's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
             enabled: Whether the interface is enabled. Default: true.
             numa_node: The index of the NUMA node that the interface is attached to.
@@ -355,10 +355,10 @@ class Interfaces(Handle):
             mac_address: The MAC address of the bond. Default: the MAC address of its first member.
             vlan: The MAAS ID of the VLAN. Default: the VLAN of the members, which must all be on the same VLAN.
             tags: The tags of the bond.
-            mtu: The MTU, in bytes.
+            mtu: The bond's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
-            bond_mode: The bonding mode.
-            bond_miimon: The link monitoring interval, in milliseconds. Default: 100.
+            bond_mode: The Linux bonding mode of the bond.
+            bond_miimon: How often the bond checks the links of its members, in milliseconds. Default: 100.
             bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
             bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
             bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
@@ -413,7 +413,7 @@ class Interfaces(Handle):
             mac_address: The MAC address of the bridge. Default: the MAC address of the parent interface.
             vlan: The MAAS ID of the VLAN. Default: the VLAN of the parent interface.
             tags: The tags of the bridge.
-            mtu: The MTU, in bytes.
+            mtu: The bridge's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
             bridge_type: The bridge type: a standard Linux bridge or Open vSwitch.
             bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridge.
@@ -455,7 +455,7 @@ class Interfaces(Handle):
 
         Args:
             tags: The tags of the VLAN interface.
-            mtu: The MTU, in bytes.
+            mtu: The VLAN interface's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -511,12 +511,12 @@ class Interfaces(Handle):
             mac_address: The MAC address of the interface.
             vlan: The MAAS ID of the VLAN. Clear it to disconnect the interface. `None` clears it.
             tags: The tags of the interface. `None` clears it.
-            mtu: The MTU, in bytes. `None` clears it.
+            mtu: The interface's MTU, in bytes. `None` clears it.
             accept_ra: Whether to accept IPv6 router advertisements.
             parents: The IDs of a bond's member interfaces. In MAAS 3.8 or newer, this can also be the parent of a
                 bridge.
             parent: The ID of the parent interface of a bridge or VLAN interface.
-            bond_mode: The bonding mode.
+            bond_mode: The Linux bonding mode of the bond.
             bond_miimon: The link monitoring interval of a bond, in milliseconds.
             bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
             bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
@@ -594,7 +594,7 @@ class Interfaces(Handle):
         """Links an interface to a subnet. Requires the owner or an administrator.
 
         Args:
-            subnet: The ID of the subnet.
+            subnet: The ID of the subnet to link the interface to.
             ip_address: The IP address, for `LinkMode.Static`. Default: a free address in the subnet.
             force: Whether to create the link even if it conflicts with existing links on the interface.
             default_gateway: Whether to use the subnet's gateway as the machine's default gateway.
@@ -786,7 +786,7 @@ class AsyncInterfaces(Handle):
             name: The interface name. Default: `eth` followed by a number.
             vlan: The MAAS ID of the VLAN. If omitted, the interface is disconnected.
             tags: The tags of the interface.
-            mtu: The MTU, in bytes.
+            mtu: The interface's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
             enabled: Whether the interface is enabled. Default: true.
             numa_node: The index of the NUMA node that the interface is attached to.
@@ -836,10 +836,10 @@ class AsyncInterfaces(Handle):
             mac_address: The MAC address of the bond. Default: the MAC address of its first member.
             vlan: The MAAS ID of the VLAN. Default: the VLAN of the members, which must all be on the same VLAN.
             tags: The tags of the bond.
-            mtu: The MTU, in bytes.
+            mtu: The bond's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
-            bond_mode: The bonding mode.
-            bond_miimon: The link monitoring interval, in milliseconds. Default: 100.
+            bond_mode: The Linux bonding mode of the bond.
+            bond_miimon: How often the bond checks the links of its members, in milliseconds. Default: 100.
             bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
             bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
             bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
@@ -894,7 +894,7 @@ class AsyncInterfaces(Handle):
             mac_address: The MAC address of the bridge. Default: the MAC address of the parent interface.
             vlan: The MAAS ID of the VLAN. Default: the VLAN of the parent interface.
             tags: The tags of the bridge.
-            mtu: The MTU, in bytes.
+            mtu: The bridge's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
             bridge_type: The bridge type: a standard Linux bridge or Open vSwitch.
             bridge_stp: Whether to enable the Spanning Tree Protocol (STP) on the bridge.
@@ -936,7 +936,7 @@ class AsyncInterfaces(Handle):
 
         Args:
             tags: The tags of the VLAN interface.
-            mtu: The MTU, in bytes.
+            mtu: The VLAN interface's MTU, in bytes.
             accept_ra: Whether to accept IPv6 router advertisements.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -992,12 +992,12 @@ class AsyncInterfaces(Handle):
             mac_address: The MAC address of the interface.
             vlan: The MAAS ID of the VLAN. Clear it to disconnect the interface. `None` clears it.
             tags: The tags of the interface. `None` clears it.
-            mtu: The MTU, in bytes. `None` clears it.
+            mtu: The interface's MTU, in bytes. `None` clears it.
             accept_ra: Whether to accept IPv6 router advertisements.
             parents: The IDs of a bond's member interfaces. In MAAS 3.8 or newer, this can also be the parent of a
                 bridge.
             parent: The ID of the parent interface of a bridge or VLAN interface.
-            bond_mode: The bonding mode.
+            bond_mode: The Linux bonding mode of the bond.
             bond_miimon: The link monitoring interval of a bond, in milliseconds.
             bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
             bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
@@ -1078,7 +1078,7 @@ class AsyncInterfaces(Handle):
         """Links an interface to a subnet. Requires the owner or an administrator.
 
         Args:
-            subnet: The ID of the subnet.
+            subnet: The ID of the subnet to link the interface to.
             ip_address: The IP address, for `LinkMode.Static`. Default: a free address in the subnet.
             force: Whether to create the link even if it conflicts with existing links on the interface.
             default_gateway: Whether to use the subnet's gateway as the machine's default gateway.

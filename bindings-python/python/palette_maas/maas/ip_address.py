@@ -29,7 +29,7 @@ class IpAddress(Model):
 
     @property
     def alloc_type_name(self) -> str:
-        """The display name of `alloc_type`."""
+        """The display name of the IP address's allocation type (`alloc_type`)."""
         return self._get("alloc_type_name")
 
     @property
@@ -76,7 +76,7 @@ class IpAddresses(Calls):
         """Lists the IP addresses that you have reserved, or those that match the filter.
 
         Args:
-            ip: Only this IP address.
+            ip: Lists only the entry for this IP address.
             all: Whether to include the addresses of all users. Requires admin permissions.
             owner: Only addresses reserved by this user. Requires admin permissions.
             extra: Additional request parameters that this version has no argument for.
@@ -164,7 +164,7 @@ class AsyncIpAddresses(Calls):
         """Lists the IP addresses that you have reserved, or those that match the filter.
 
         Args:
-            ip: Only this IP address.
+            ip: Lists only the entry for this IP address.
             all: Whether to include the addresses of all users. Requires admin permissions.
             owner: Only addresses reserved by this user. Requires admin permissions.
             extra: Additional request parameters that this version has no argument for.

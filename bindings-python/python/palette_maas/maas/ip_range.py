@@ -17,7 +17,7 @@ IpRangeType = Literal["dynamic", "reserved"]
 
 A newer server may return other values.
 
-* `dynamic`: MAAS leases these addresses through DHCP.
+* `dynamic`: MAAS leases the range's IP addresses through DHCP.
 * `reserved`: On a managed subnet, MAAS never assigns these addresses. On an unmanaged subnet, it assigns only these.
 """
 

@@ -16,17 +16,17 @@ class LicenseKey(Model):
 
     @property
     def osystem(self) -> str:
-        """The operating system, such as `windows`."""
+        """The operating system that the key licenses, such as `windows`."""
         return self._get("osystem")
 
     @property
     def distro_series(self) -> str:
-        """The release, such as `win2012r2`."""
+        """The OS release that the key licenses, such as `win2012r2`."""
         return self._get("distro_series")
 
     @property
     def license_key(self) -> str:
-        """The licence key."""
+        """The licence key of the operating system."""
         return self._get("license_key")
 
     @property

@@ -20,7 +20,7 @@ AfterFailure = Literal["release", "mark_broken", "keep"]
 
 A newer server may return other values.
 
-* `release`: Release the machine.
+* `release`: Release a machine whose deployment failed.
 * `mark_broken`: Mark the machine as Broken, so that it is not allocated again until it is repaired. Applies only if the
 installation failed. A machine that timed out, or that MAAS refused to deploy, is released instead.
 * `keep`: Leave the machine in its current state for investigation.
@@ -70,7 +70,7 @@ A newer server may return other values.
 
 * `New`: The machine is enlisted but not yet commissioned.
 * `Commissioning`: MAAS is commissioning the machine to inventory its hardware.
-* `Failed commissioning`: Commissioning failed.
+* `Failed commissioning`: MAAS failed to commission the machine.
 * `Missing`: MAAS cannot contact the machine.
 * `Ready`: The machine is commissioned and available for allocation.
 * `Reserved`: The machine is reserved for a user.
@@ -79,18 +79,18 @@ A newer server may return other values.
 * `Broken`: The machine is marked as broken.
 * `Deploying`: MAAS is installing an operating system on the machine.
 * `Allocated`: The machine is allocated to a user but not yet deployed.
-* `Failed deployment`: The deployment failed.
+* `Failed deployment`: MAAS failed to deploy the machine.
 * `Releasing`: The machine is being released.
 * `Releasing failed`: Releasing the machine failed.
 * `Disk erasing`: MAAS is erasing the machine's disks.
-* `Failed disk erasing`: Erasing the disks failed.
+* `Failed disk erasing`: MAAS failed to erase the machine's disks.
 * `Rescue mode`: The machine is in rescue mode.
 * `Entering rescue mode`: The machine is entering rescue mode.
 * `Failed to enter rescue mode`: The machine failed to enter rescue mode.
 * `Exiting rescue mode`: The machine is exiting rescue mode.
 * `Failed to exit rescue mode`: The machine failed to exit rescue mode.
-* `Testing`: Hardware tests are running.
-* `Failed testing`: Hardware tests failed.
+* `Testing`: The machine is running hardware tests.
+* `Failed testing`: The machine failed its hardware tests.
 """
 
 NodeStatusName = Literal[
@@ -217,7 +217,7 @@ A newer server may return other values.
 * `Failed installing dependencies`: The script's dependencies could not be installed.
 * `Skipped`: The script was skipped.
 * `Applying custom network configuration`: The network configuration is being applied before the script runs.
-* `Failed to apply custom network configuration`: The network configuration could not be applied.
+* `Failed to apply custom network configuration`: The network configuration for the script could not be applied.
 """
 
 ScriptStatusName = Literal[
@@ -262,7 +262,7 @@ A newer server may return other values.
 * `vmfs6`: The layout for VMware ESXi 6.
 * `vmfs7`: The layout for VMware ESXi 7.
 * `custom`: The custom layout that a commissioning script defined.
-* `blank`: No storage configuration.
+* `blank`: A layout that leaves all disks unconfigured.
 """
 
 
@@ -291,12 +291,12 @@ class DefaultGateways(Model):
 
     @property
     def ipv4(self) -> Gateway:
-        """The default IPv4 gateway."""
+        """The machine's default IPv4 gateway."""
         return self._get("ipv4")
 
     @property
     def ipv6(self) -> Gateway:
-        """The default IPv6 gateway."""
+        """The machine's default IPv6 gateway."""
         return self._get("ipv6")
 
 
@@ -312,12 +312,12 @@ class DeployCheck(Model):
 
     @property
     def hostname(self) -> str:
-        """The hostname of the machine."""
+        """The hostname of the machine that was checked."""
         return self._get("hostname")
 
     @property
     def deployable(self) -> bool:
-        """Whether the check found no fatal problem."""
+        """Whether the check found no problem that would prevent the machine's deployment."""
         return self._get("deployable")
 
     @property
@@ -476,7 +476,7 @@ class Diagnosis(Model):
 
     @property
     def hostname(self) -> str:
-        """The hostname of the machine."""
+        """The hostname of the diagnosed machine."""
         return self._get("hostname")
 
     @property
@@ -487,7 +487,7 @@ class Diagnosis(Model):
     @property
     def reason(self) -> str:
         """The failure message from MAAS, or empty if there is none. If the message only points to the installation log,
-        this is the end of that log.
+        this field holds the last lines of that log instead.
         """
         return self._get("reason")
 
@@ -509,7 +509,7 @@ class FailedScript(Model):
 
     @property
     def name(self) -> str:
-        """The name of the script."""
+        """The name of the script that failed."""
         return self._get("name")
 
     @property
@@ -551,32 +551,32 @@ class HardwareInfo(Model):
 
     @property
     def system_vendor(self) -> str:
-        """The system vendor."""
+        """The vendor of the machine."""
         return self._get("system_vendor")
 
     @property
     def system_product(self) -> str:
-        """The system's product name."""
+        """The machine's product name."""
         return self._get("system_product")
 
     @property
     def system_family(self) -> str:
-        """The system's product family."""
+        """The machine's product family."""
         return self._get("system_family")
 
     @property
     def system_version(self) -> str:
-        """The system's version."""
+        """The machine's product version."""
         return self._get("system_version")
 
     @property
     def system_sku(self) -> str:
-        """The system's SKU."""
+        """The machine's SKU."""
         return self._get("system_sku")
 
     @property
     def system_serial(self) -> str:
-        """The system's serial number."""
+        """The machine's serial number."""
         return self._get("system_serial")
 
     @property
@@ -606,17 +606,17 @@ class HardwareInfo(Model):
 
     @property
     def mainboard_firmware_vendor(self) -> str:
-        """The firmware vendor."""
+        """The vendor of the mainboard's firmware."""
         return self._get("mainboard_firmware_vendor")
 
     @property
     def mainboard_firmware_date(self) -> str:
-        """The firmware release date."""
+        """The release date of the mainboard's firmware."""
         return self._get("mainboard_firmware_date")
 
     @property
     def mainboard_firmware_version(self) -> str:
-        """The firmware's version."""
+        """The version of the mainboard's firmware."""
         return self._get("mainboard_firmware_version")
 
     @property
@@ -626,17 +626,17 @@ class HardwareInfo(Model):
 
     @property
     def chassis_type(self) -> str:
-        """The chassis' type."""
+        """The type of the machine's chassis."""
         return self._get("chassis_type")
 
     @property
     def chassis_serial(self) -> str:
-        """The chassis' serial number."""
+        """The serial number of the machine's chassis."""
         return self._get("chassis_serial")
 
     @property
     def chassis_version(self) -> str:
-        """The chassis' version."""
+        """The version of the machine's chassis."""
         return self._get("chassis_version")
 
 
@@ -652,7 +652,7 @@ class HugePages(Model):
 
     @property
     def page_size(self) -> int:
-        """The size of a page, in bytes."""
+        """The size of each huge page, in bytes."""
         return self._get("page_size")
 
 
@@ -672,12 +672,12 @@ class Machine(Model):
 
     @property
     def hostname(self) -> str:
-        """The hostname, without the domain."""
+        """The machine's hostname, without the domain."""
         return self._get("hostname")
 
     @property
     def fqdn(self) -> str:
-        """The fully qualified domain name."""
+        """The machine's fully qualified domain name."""
         return self._get("fqdn")
 
     @property
@@ -702,12 +702,12 @@ class Machine(Model):
 
     @property
     def status(self) -> NodeStatus:
-        """The lifecycle status, such as Ready or Deployed."""
+        """The machine's lifecycle status, such as Ready or Deployed."""
         return self._get("status")
 
     @property
     def status_name(self) -> str:
-        """The display name of the status."""
+        """The display name of the machine's status."""
         return self._get("status_name")
 
     @property
@@ -762,12 +762,12 @@ class Machine(Model):
 
     @property
     def architecture(self) -> str:
-        """The architecture, such as `amd64/generic`."""
+        """The machine's CPU architecture, such as `amd64/generic`."""
         return self._get("architecture")
 
     @property
     def cpu_count(self) -> int:
-        """The number of CPU cores."""
+        """The number of CPU cores in the machine."""
         return self._get("cpu_count")
 
     @property
@@ -907,7 +907,7 @@ class Machine(Model):
 
     @property
     def physicalblockdevice_set(self) -> list[maas.BlockDevice]:
-        """The physical disks."""
+        """The machine's physical disks."""
         return self._get("physicalblockdevice_set")
 
     @property
@@ -922,22 +922,22 @@ class Machine(Model):
 
     @property
     def volume_groups(self) -> list[maas.VolumeGroup]:
-        """LVM volume groups."""
+        """The machine's LVM volume groups."""
         return self._get("volume_groups")
 
     @property
     def raids(self) -> list[maas.Raid]:
-        """Software RAIDs."""
+        """The machine's software RAIDs."""
         return self._get("raids")
 
     @property
     def bcaches(self) -> list[maas.Bcache]:
-        """The bcache devices."""
+        """The machine's bcache devices."""
         return self._get("bcaches")
 
     @property
     def cache_sets(self) -> list[maas.CacheSet]:
-        """The bcache cache sets."""
+        """The machine's bcache cache sets."""
         return self._get("cache_sets")
 
     @property
@@ -967,7 +967,7 @@ class Machine(Model):
 
     @property
     def commissioning_status_name(self) -> str:
-        """The display name of `commissioning_status`."""
+        """The display name of the status of the commissioning scripts (`commissioning_status`)."""
         return self._get("commissioning_status_name")
 
     @property
@@ -977,7 +977,7 @@ class Machine(Model):
 
     @property
     def testing_status_name(self) -> str:
-        """The display name of `testing_status`."""
+        """The display name of the status of the hardware tests (`testing_status`)."""
         return self._get("testing_status_name")
 
     @property
@@ -987,7 +987,7 @@ class Machine(Model):
 
     @property
     def cpu_test_status_name(self) -> str:
-        """The display name of `cpu_test_status`."""
+        """The display name of the status of the CPU tests (`cpu_test_status`)."""
         return self._get("cpu_test_status_name")
 
     @property
@@ -997,7 +997,7 @@ class Machine(Model):
 
     @property
     def memory_test_status_name(self) -> str:
-        """The display name of `memory_test_status`."""
+        """The display name of the status of the memory tests (`memory_test_status`)."""
         return self._get("memory_test_status_name")
 
     @property
@@ -1007,7 +1007,7 @@ class Machine(Model):
 
     @property
     def network_test_status_name(self) -> str:
-        """The display name of `network_test_status`."""
+        """The display name of the status of the network tests (`network_test_status`)."""
         return self._get("network_test_status_name")
 
     @property
@@ -1017,7 +1017,7 @@ class Machine(Model):
 
     @property
     def storage_test_status_name(self) -> str:
-        """The display name of `storage_test_status`."""
+        """The display name of the status of the storage tests (`storage_test_status`)."""
         return self._get("storage_test_status_name")
 
     @property
@@ -1027,7 +1027,7 @@ class Machine(Model):
 
     @property
     def interface_test_status_name(self) -> str:
-        """The display name of `interface_test_status`."""
+        """The display name of the status of the interface tests (`interface_test_status`)."""
         return self._get("interface_test_status_name")
 
     @property
@@ -1037,7 +1037,7 @@ class Machine(Model):
 
     @property
     def other_test_status_name(self) -> str:
-        """The display name of `other_test_status`."""
+        """The display name of the status of tests in no other category (`other_test_status`)."""
         return self._get("other_test_status_name")
 
     @property
@@ -1047,12 +1047,12 @@ class Machine(Model):
 
     @property
     def node_type(self) -> int:
-        """The node type. 0 is a machine."""
+        """The MAAS node type, which is 0 for a machine."""
         return self._get("node_type")
 
     @property
     def node_type_name(self) -> str:
-        """The display name of `node_type`."""
+        """The display name of the node type (`node_type`)."""
         return self._get("node_type_name")
 
     @property
@@ -1062,7 +1062,7 @@ class Machine(Model):
 
     @property
     def parent(self) -> maas.Reference | None:
-        """The parent node, if any."""
+        """The parent node of the machine, if it has one."""
         return self._get("parent")
 
     @property
@@ -1118,7 +1118,7 @@ class MachineChange(Model):
 
     @property
     def kind(self) -> ChangeKind:
-        """The kind of change."""
+        """The kind of change that happened to the machine."""
         return self._get("kind")
 
     @property
@@ -1207,9 +1207,9 @@ class MachineFilter(TypedDict):
     Requires version 3.3 or later.
     """
     min_cpu: NotRequired[int]
-    """Minimum number of CPU cores."""
+    """Minimum number of CPU cores that a machine must have."""
     min_memory_mib: NotRequired[int]
-    """Minimum memory, in MiB."""
+    """Minimum memory that a machine must have, in MiB."""
     disk_constraints: NotRequired[Sequence[maas.DiskConstraint | Mapping[str, Any]]]
     """Only machines with disks that satisfy these constraints."""
     interface_constraints: NotRequired[Sequence[maas.InterfaceConstraint | Mapping[str, Any]]]
@@ -1233,7 +1233,7 @@ class MachineFilter(TypedDict):
     not_fabrics: NotRequired[str | Sequence[str]]
     """Excludes machines connected to any of these fabrics."""
     min_link_speed: NotRequired[int]
-    """Minimum link speed, in Mbit/s."""
+    """Minimum network link speed that a machine must have, in Mbit/s."""
     devices: NotRequired[str | Sequence[str]]
     """Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`.
     Requires version 3.0 or later.
@@ -1367,12 +1367,12 @@ class MachineHandle(Handle):
         """Updates the machine's settings. Requires an administrator.
 
         Args:
-            hostname: The hostname, without the domain.
-            domain: The name or ID of the DNS domain.
+            hostname: The machine's new hostname, without the domain.
+            domain: The name or ID of the machine's DNS domain.
             description: A description of the machine. `None` clears it.
             zone: The name of the availability zone.
             pool: The name of the resource pool.
-            architecture: The architecture, such as `amd64/generic`.
+            architecture: The machine's CPU architecture, such as `amd64/generic`.
             min_hwe_kernel: The minimum kernel version that the machine may run. `None` clears it.
             swap_size: The swap size, in bytes, or 0 for no swap. Once set, MAAS cannot reset it to the default. `None`
                 clears it.
@@ -1440,9 +1440,9 @@ class MachineHandle(Handle):
             wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
             enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
-            skip_bmc_config: Whether to skip BMC configuration.
-            skip_networking: Whether to keep the existing network configuration.
-            skip_storage: Whether to keep the existing storage configuration.
+            skip_bmc_config: Whether commissioning skips BMC configuration.
+            skip_networking: Whether commissioning keeps the existing network configuration.
+            skip_storage: Whether commissioning keeps the existing storage configuration.
             commissioning_scripts: The names or tags of additional commissioning scripts to run.
             testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
                 testing. Default: the tests tagged `commissioning`.
@@ -2130,7 +2130,7 @@ class MachineHandle(Handle):
         only by name, with a stable identifier to use instead.
 
         Args:
-            hostname: The hostname, without the domain.
+            hostname: The machine's hostname, without the domain.
             domain: The name of the DNS domain.
             description: A description of the machine.
             zone: The name of the availability zone.
@@ -2147,7 +2147,7 @@ class MachineHandle(Handle):
             raids: The software RAIDs to configure.
             volume_groups: The LVM volume groups to configure.
             bcaches: The bcache devices to configure.
-            interfaces: The physical network interfaces.
+            interfaces: The machine's physical network interfaces.
             bonds: The network bonds to configure.
             vlans: The tagged VLAN interfaces to configure.
             bridges: The network bridges to configure.
@@ -2231,7 +2231,7 @@ class MachineHandle(Handle):
         replanned.
 
         Args:
-            hostname: The hostname, without the domain.
+            hostname: The machine's hostname, without the domain.
             domain: The name of the DNS domain.
             description: A description of the machine.
             zone: The name of the availability zone.
@@ -2248,7 +2248,7 @@ class MachineHandle(Handle):
             raids: The software RAIDs to configure.
             volume_groups: The LVM volume groups to configure.
             bcaches: The bcache devices to configure.
-            interfaces: The physical network interfaces.
+            interfaces: The machine's physical network interfaces.
             bonds: The network bonds to configure.
             vlans: The tagged VLAN interfaces to configure.
             bridges: The network bridges to configure.
@@ -2714,12 +2714,12 @@ class AsyncMachineHandle(Handle):
         """Updates the machine's settings. Requires an administrator.
 
         Args:
-            hostname: The hostname, without the domain.
-            domain: The name or ID of the DNS domain.
+            hostname: The machine's new hostname, without the domain.
+            domain: The name or ID of the machine's DNS domain.
             description: A description of the machine. `None` clears it.
             zone: The name of the availability zone.
             pool: The name of the resource pool.
-            architecture: The architecture, such as `amd64/generic`.
+            architecture: The machine's CPU architecture, such as `amd64/generic`.
             min_hwe_kernel: The minimum kernel version that the machine may run. `None` clears it.
             swap_size: The swap size, in bytes, or 0 for no swap. Once set, MAAS cannot reset it to the default. `None`
                 clears it.
@@ -2787,9 +2787,9 @@ class AsyncMachineHandle(Handle):
             wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
             enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
-            skip_bmc_config: Whether to skip BMC configuration.
-            skip_networking: Whether to keep the existing network configuration.
-            skip_storage: Whether to keep the existing storage configuration.
+            skip_bmc_config: Whether commissioning skips BMC configuration.
+            skip_networking: Whether commissioning keeps the existing network configuration.
+            skip_storage: Whether commissioning keeps the existing storage configuration.
             commissioning_scripts: The names or tags of additional commissioning scripts to run.
             testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
                 testing. Default: the tests tagged `commissioning`.
@@ -3489,7 +3489,7 @@ class AsyncMachineHandle(Handle):
         only by name, with a stable identifier to use instead.
 
         Args:
-            hostname: The hostname, without the domain.
+            hostname: The machine's hostname, without the domain.
             domain: The name of the DNS domain.
             description: A description of the machine.
             zone: The name of the availability zone.
@@ -3506,7 +3506,7 @@ class AsyncMachineHandle(Handle):
             raids: The software RAIDs to configure.
             volume_groups: The LVM volume groups to configure.
             bcaches: The bcache devices to configure.
-            interfaces: The physical network interfaces.
+            interfaces: The machine's physical network interfaces.
             bonds: The network bonds to configure.
             vlans: The tagged VLAN interfaces to configure.
             bridges: The network bridges to configure.
@@ -3590,7 +3590,7 @@ class AsyncMachineHandle(Handle):
         replanned.
 
         Args:
-            hostname: The hostname, without the domain.
+            hostname: The machine's hostname, without the domain.
             domain: The name of the DNS domain.
             description: A description of the machine.
             zone: The name of the availability zone.
@@ -3607,7 +3607,7 @@ class AsyncMachineHandle(Handle):
             raids: The software RAIDs to configure.
             volume_groups: The LVM volume groups to configure.
             bcaches: The bcache devices to configure.
-            interfaces: The physical network interfaces.
+            interfaces: The machine's physical network interfaces.
             bonds: The network bonds to configure.
             vlans: The tagged VLAN interfaces to configure.
             bridges: The network bridges to configure.
@@ -4107,8 +4107,8 @@ class Machines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -4123,7 +4123,7 @@ class Machines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -4255,8 +4255,8 @@ class Machines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -4271,7 +4271,7 @@ class Machines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -4403,8 +4403,8 @@ class Machines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -4419,7 +4419,7 @@ class Machines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -4561,9 +4561,9 @@ class Machines(Calls):
             system_id: Only machines with one of these system IDs. If omitted, MAAS 3.7 and older may compose a VM when
                 no machine matches.
             architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
-            min_cpu_speed_mhz: Minimum CPU speed, in MHz.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
+            min_cpu_speed_mhz: Minimum CPU speed that a machine must have, in MHz.
             tags: Only machines that have all of these tags.
             not_tags: Excludes machines that have any of these tags.
             zone: Only machines in one of these availability zones.
@@ -4802,8 +4802,8 @@ class Machines(Calls):
         an administrator.
 
         Args:
-            username: The username for the chassis.
-            password: The password for the chassis.
+            username: The username for logging in to the chassis.
+            password: The password for logging in to the chassis.
             accept_all: Whether to commission the enlisted machines immediately.
             rack_controller: The system ID or hostname of the rack controller that can reach the chassis.
             domain: The name of the DNS domain for the enlisted machines.
@@ -4880,8 +4880,8 @@ class Machines(Calls):
         Failed testing. Requires an administrator.
 
         Args:
-            interfaces: Whether to copy the network configuration.
-            storage: Whether to copy the storage configuration.
+            interfaces: Whether to copy the source machine's network configuration.
+            storage: Whether to copy the source machine's storage configuration.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -5146,7 +5146,7 @@ class Machines(Calls):
         and is returned in its current state.
 
         Args:
-            architecture: The architecture, such as `amd64`.
+            architecture: The machine's CPU architecture, such as `amd64`.
             mac_addresses: The MAC addresses of the machine's NICs. Optional with the `ipmi` power type, because
                 commissioning discovers them.
             serial: The system serial number reported by the firmware.
@@ -5210,9 +5210,9 @@ class Machines(Calls):
             wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
             enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
-            skip_bmc_config: Whether to skip BMC configuration.
-            skip_networking: Whether to keep the existing network configuration.
-            skip_storage: Whether to keep the existing storage configuration.
+            skip_bmc_config: Whether commissioning skips BMC configuration.
+            skip_networking: Whether commissioning keeps the existing network configuration.
+            skip_storage: Whether commissioning keeps the existing storage configuration.
             commissioning_scripts: The names or tags of additional commissioning scripts to run.
             testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
                 testing. Default: the tests tagged `commissioning`.
@@ -5249,7 +5249,7 @@ class Machines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Runs hardware tests on several machines independently.
+        """Runs hardware tests on several machines. A failure on one machine does not affect the others.
 
         Args:
             wait: Whether to wait until the tests have finished. To set your own timeout, call
@@ -5503,8 +5503,8 @@ class Machines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -5519,7 +5519,7 @@ class Machines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -5657,8 +5657,8 @@ class AsyncMachines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -5673,7 +5673,7 @@ class AsyncMachines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -5805,8 +5805,8 @@ class AsyncMachines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -5821,7 +5821,7 @@ class AsyncMachines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -5953,8 +5953,8 @@ class AsyncMachines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -5969,7 +5969,7 @@ class AsyncMachines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -6111,9 +6111,9 @@ class AsyncMachines(Calls):
             system_id: Only machines with one of these system IDs. If omitted, MAAS 3.7 and older may compose a VM when
                 no machine matches.
             architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
-            min_cpu_speed_mhz: Minimum CPU speed, in MHz.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
+            min_cpu_speed_mhz: Minimum CPU speed that a machine must have, in MHz.
             tags: Only machines that have all of these tags.
             not_tags: Excludes machines that have any of these tags.
             zone: Only machines in one of these availability zones.
@@ -6352,8 +6352,8 @@ class AsyncMachines(Calls):
         an administrator.
 
         Args:
-            username: The username for the chassis.
-            password: The password for the chassis.
+            username: The username for logging in to the chassis.
+            password: The password for logging in to the chassis.
             accept_all: Whether to commission the enlisted machines immediately.
             rack_controller: The system ID or hostname of the rack controller that can reach the chassis.
             domain: The name of the DNS domain for the enlisted machines.
@@ -6430,8 +6430,8 @@ class AsyncMachines(Calls):
         Failed testing. Requires an administrator.
 
         Args:
-            interfaces: Whether to copy the network configuration.
-            storage: Whether to copy the storage configuration.
+            interfaces: Whether to copy the source machine's network configuration.
+            storage: Whether to copy the source machine's storage configuration.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -6698,7 +6698,7 @@ class AsyncMachines(Calls):
         and is returned in its current state.
 
         Args:
-            architecture: The architecture, such as `amd64`.
+            architecture: The machine's CPU architecture, such as `amd64`.
             mac_addresses: The MAC addresses of the machine's NICs. Optional with the `ipmi` power type, because
                 commissioning discovers them.
             serial: The system serial number reported by the firmware.
@@ -6763,9 +6763,9 @@ class AsyncMachines(Calls):
             wait: Whether to wait until commissioning and its tests have finished. To set your own timeout, call
                 `MachineHandle.wait_tested` instead.
             enable_ssh: Whether to leave the machine powered on afterwards, with SSH access.
-            skip_bmc_config: Whether to skip BMC configuration.
-            skip_networking: Whether to keep the existing network configuration.
-            skip_storage: Whether to keep the existing storage configuration.
+            skip_bmc_config: Whether commissioning skips BMC configuration.
+            skip_networking: Whether commissioning keeps the existing network configuration.
+            skip_storage: Whether commissioning keeps the existing storage configuration.
             commissioning_scripts: The names or tags of additional commissioning scripts to run.
             testing_scripts: The names or tags of the hardware tests to run after commissioning. Use `none` to skip
                 testing. Default: the tests tagged `commissioning`.
@@ -6802,7 +6802,7 @@ class AsyncMachines(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Outcome]:
-        """Runs hardware tests on several machines independently.
+        """Runs hardware tests on several machines. A failure on one machine does not affect the others.
 
         Args:
             wait: Whether to wait until the tests have finished. To set your own timeout, call
@@ -7056,8 +7056,8 @@ class AsyncMachines(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -7072,7 +7072,7 @@ class AsyncMachines(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.

@@ -34,17 +34,17 @@ class Network(Model):
 
     @property
     def ip(self) -> str:
-        """The network address."""
+        """The network's base IP address."""
         return self._get("ip")
 
     @property
     def netmask(self) -> str:
-        """The netmask."""
+        """The network's subnet mask."""
         return self._get("netmask")
 
     @property
     def vlan_tag(self) -> int:
-        """The 802.1Q VLAN ID (VID)."""
+        """The 802.1Q ID (VID) of the network's VLAN."""
         return self._get("vlan_tag")
 
     @property

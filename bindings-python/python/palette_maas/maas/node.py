@@ -109,8 +109,8 @@ class Nodes(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -125,7 +125,7 @@ class Nodes(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.
@@ -357,8 +357,8 @@ class AsyncNodes(Calls):
             not_owner: Excludes machines owned by these users. Requires version 3.3 or later.
             not_domain: Excludes machines in these DNS domains. Requires version 3.3 or later.
             not_architecture: Excludes machines with these architectures. Requires version 3.3 or later.
-            min_cpu: Minimum number of CPU cores.
-            min_memory_mib: Minimum memory, in MiB.
+            min_cpu: Minimum number of CPU cores that a machine must have.
+            min_memory_mib: Minimum memory that a machine must have, in MiB.
             disk_constraints: Only machines with disks that satisfy these constraints.
             interface_constraints: Only machines with network interfaces that satisfy these constraints.
             storage: Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to
@@ -373,7 +373,7 @@ class AsyncNodes(Calls):
             not_vlans: Excludes machines connected to any of these VLANs.
             fabrics: Only machines connected to a fabric with one of these names.
             not_fabrics: Excludes machines connected to any of these fabrics.
-            min_link_speed: Minimum link speed, in Mbit/s.
+            min_link_speed: Minimum network link speed that a machine must have, in Mbit/s.
             devices: Only machines with matching PCI or USB devices, such as `vendor_id=8086,product_id=1521`. Requires
                 version 3.0 or later.
             pod: Only machines on the VM host with this name. Supported up to version 3.8.

@@ -32,7 +32,7 @@ class NodeDevice(Model):
 
     @property
     def id(self) -> int:
-        """The ID of the device."""
+        """The ID of the PCI or USB device."""
         return self._get("id")
 
     @property
@@ -47,7 +47,7 @@ class NodeDevice(Model):
 
     @property
     def bus_name(self) -> str:
-        """The display name of `bus`."""
+        """The display name of the device's bus type (`bus`)."""
         return self._get("bus_name")
 
     @property
@@ -57,27 +57,27 @@ class NodeDevice(Model):
 
     @property
     def hardware_type_name(self) -> str:
-        """The display name of `hardware_type`."""
+        """The display name of the hardware category (`hardware_type`)."""
         return self._get("hardware_type_name")
 
     @property
     def vendor_id(self) -> str:
-        """The vendor ID, in hexadecimal."""
+        """The device's vendor ID, in hexadecimal."""
         return self._get("vendor_id")
 
     @property
     def product_id(self) -> str:
-        """The product ID, in hexadecimal."""
+        """The device's product ID, in hexadecimal."""
         return self._get("product_id")
 
     @property
     def vendor_name(self) -> str:
-        """The vendor name."""
+        """The name of the device's vendor."""
         return self._get("vendor_name")
 
     @property
     def product_name(self) -> str:
-        """The product name."""
+        """The device's product name."""
         return self._get("product_name")
 
     @property
@@ -87,7 +87,7 @@ class NodeDevice(Model):
 
     @property
     def bus_number(self) -> int:
-        """The bus number."""
+        """The number of the PCI or USB bus that the device is on."""
         return self._get("bus_number")
 
     @property
@@ -97,7 +97,7 @@ class NodeDevice(Model):
 
     @property
     def pci_address(self) -> str | None:
-        """The PCI address."""
+        """The device's PCI address."""
         return self._get("pci_address")
 
     @property
@@ -152,7 +152,7 @@ class NodeDevices(Handle):
         """Lists the devices that match the filter. Requires version 3.0 or later.
 
         Args:
-            bus: Only devices on this bus.
+            bus: Only devices on this type of bus: PCIe or USB.
             hardware_type: Only devices in this hardware category.
             vendor_id: Only devices with this vendor ID, in hexadecimal.
             product_id: Only devices with this product ID, in hexadecimal.
@@ -179,7 +179,7 @@ class NodeDevices(Handle):
 
     @checked
     def get(self, device: int | str | NodeDevice, *, timeout: float | timedelta | None = None) -> NodeDevice:
-        """Gets a device. Requires version 3.0 or later.
+        """Gets a PCI or USB device of the node. Requires version 3.0 or later.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -234,7 +234,7 @@ class AsyncNodeDevices(Handle):
         """Lists the devices that match the filter. Requires version 3.0 or later.
 
         Args:
-            bus: Only devices on this bus.
+            bus: Only devices on this type of bus: PCIe or USB.
             hardware_type: Only devices in this hardware category.
             vendor_id: Only devices with this vendor ID, in hexadecimal.
             product_id: Only devices with this product ID, in hexadecimal.
@@ -261,7 +261,7 @@ class AsyncNodeDevices(Handle):
 
     @checked
     async def get(self, device: int | str | NodeDevice, *, timeout: float | timedelta | None = None) -> NodeDevice:
-        """Gets a device. Requires version 3.0 or later.
+        """Gets a PCI or USB device of the node. Requires version 3.0 or later.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

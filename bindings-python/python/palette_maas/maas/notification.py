@@ -165,7 +165,7 @@ class Notifications(Calls):
         """Updates a notification. Requires admin permissions.
 
         Args:
-            message: The message text.
+            message: The text of the notification.
             ident: An identifier chosen by the creator of the notification.
             context: The values for `{name}` placeholders in the message.
             category: The severity of the notification.
@@ -302,7 +302,7 @@ class AsyncNotifications(Calls):
         """Updates a notification. Requires admin permissions.
 
         Args:
-            message: The message text.
+            message: The text of the notification.
             ident: An identifier chosen by the creator of the notification.
             context: The values for `{name}` placeholders in the message.
             category: The severity of the notification.

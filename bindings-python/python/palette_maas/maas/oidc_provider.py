@@ -39,7 +39,7 @@ class OidcProvider(Model):
 
     @property
     def client_secret(self) -> str:
-        """The OAuth client secret."""
+        """The OAuth client secret that MAAS uses with the OIDC provider."""
         return self._get("client_secret")
 
     @property
@@ -171,7 +171,7 @@ class OidcProviders(Calls):
             name: The new name of the OIDC provider.
             issuer_url: The issuer URL of the provider.
             client_id: The OAuth client ID that MAAS is registered under.
-            client_secret: The OAuth client secret.
+            client_secret: The OAuth client secret that MAAS uses with the OIDC provider.
             enabled: Whether users log in through this provider.
             token_type: The access token type: `JWT` or `Opaque`.
             vendor: The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`.
@@ -314,7 +314,7 @@ class AsyncOidcProviders(Calls):
             name: The new name of the OIDC provider.
             issuer_url: The issuer URL of the provider.
             client_id: The OAuth client ID that MAAS is registered under.
-            client_secret: The OAuth client secret.
+            client_secret: The OAuth client secret that MAAS uses with the OIDC provider.
             enabled: Whether users log in through this provider.
             token_type: The access token type: `JWT` or `Opaque`.
             vendor: The provider's vendor: `Generic`, `EntraID`, `Auth0` or `Keycloak`.

@@ -125,7 +125,7 @@ class PackageRepositories(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """Adds a repository. Requires an administrator.
+        """Adds a package repository. Requires an administrator.
 
         Args:
             distributions: The distributions (releases) to use. Default: the machine's own release.
@@ -176,7 +176,7 @@ class PackageRepositories(Calls):
         Args:
             name: The new name of the package repository.
             url: The URL of the repository.
-            distributions: The distributions (releases) to use. `None` clears it.
+            distributions: The distributions (releases) to use from the repository. `None` clears it.
             disabled_pockets: The pockets to disable, such as `updates`. `None` clears it.
             disabled_components: The components to disable, such as `multiverse`. `None` clears it.
             disable_sources: Whether source packages (`deb-src`) are disabled.
@@ -266,7 +266,7 @@ class AsyncPackageRepositories(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> PackageRepository:
-        """Adds a repository. Requires an administrator.
+        """Adds a package repository. Requires an administrator.
 
         Args:
             distributions: The distributions (releases) to use. Default: the machine's own release.
@@ -317,7 +317,7 @@ class AsyncPackageRepositories(Calls):
         Args:
             name: The new name of the package repository.
             url: The URL of the repository.
-            distributions: The distributions (releases) to use. `None` clears it.
+            distributions: The distributions (releases) to use from the repository. `None` clears it.
             disabled_pockets: The pockets to disable, such as `updates`. `None` clears it.
             disabled_components: The components to disable, such as `multiverse`. `None` clears it.
             disable_sources: Whether source packages (`deb-src`) are disabled.

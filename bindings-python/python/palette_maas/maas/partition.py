@@ -34,7 +34,7 @@ class Partition(Model):
 
     @property
     def kind(self) -> str:
-        """The device type. Always `partition`."""
+        """The type of storage device, which is always `partition`."""
         return self._get("kind")
 
     @property
@@ -44,7 +44,7 @@ class Partition(Model):
 
     @property
     def path(self) -> str:
-        """The device path under `/dev`."""
+        """The path of the partition under `/dev`."""
         return self._get("path")
 
     @property

@@ -75,7 +75,7 @@ class PowerTypeField(Model):
 
     @property
     def required(self) -> bool:
-        """Whether the parameter is required."""
+        """Whether the power type requires this parameter."""
         return self._get("required")
 
     @property

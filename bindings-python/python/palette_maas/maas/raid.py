@@ -52,7 +52,7 @@ class Raid(Model):
 
     @property
     def level(self) -> RaidLevel:
-        """The RAID level."""
+        """The RAID level of the array."""
         return self._get("level")
 
     @property
@@ -72,7 +72,7 @@ class Raid(Model):
 
     @property
     def human_size(self) -> str:
-        """The size as human-readable text."""
+        """The size of the RAID, as human-readable text."""
         return self._get("human_size")
 
     @property
@@ -147,8 +147,8 @@ class Raids(Handle):
         Args:
             name: The name of the RAID. Required when you create one.
             uuid: The UUID of the RAID. Default: a generated UUID.
-            block_devices: The IDs of the block devices to include.
-            partitions: The IDs of the partitions to include.
+            block_devices: The IDs of the block devices to include in the RAID.
+            partitions: The IDs of the partitions to include in the RAID.
             spare_devices: The IDs of the block devices to use as spares.
             spare_partitions: The IDs of the partitions to use as spares.
             extra: Additional request parameters that this version has no argument for.
@@ -192,14 +192,14 @@ class Raids(Handle):
         Args:
             name: The new name of the RAID.
             uuid: The UUID of the RAID.
-            add_block_devices: The IDs of the block devices to add.
-            remove_block_devices: The IDs of the block devices to remove.
+            add_block_devices: The IDs of the block devices to add to the RAID.
+            remove_block_devices: The IDs of the block devices to remove from the RAID.
             add_spare_devices: The IDs of the block devices to add as spares.
             remove_spare_devices: The IDs of the spare block devices to remove.
-            add_partitions: The IDs of the partitions to add.
-            remove_partitions: The IDs of the partitions to remove.
+            add_partitions: The IDs of the partitions to add to the RAID.
+            remove_partitions: The IDs of the partitions to remove from the RAID.
             add_spare_partitions: The IDs of the partitions to add as spares.
-            remove_spare_partitions: The IDs of the spare partitions to remove.
+            remove_spare_partitions: The IDs of the spare partitions to remove from the RAID.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -291,8 +291,8 @@ class AsyncRaids(Handle):
         Args:
             name: The name of the RAID. Required when you create one.
             uuid: The UUID of the RAID. Default: a generated UUID.
-            block_devices: The IDs of the block devices to include.
-            partitions: The IDs of the partitions to include.
+            block_devices: The IDs of the block devices to include in the RAID.
+            partitions: The IDs of the partitions to include in the RAID.
             spare_devices: The IDs of the block devices to use as spares.
             spare_partitions: The IDs of the partitions to use as spares.
             extra: Additional request parameters that this version has no argument for.
@@ -336,14 +336,14 @@ class AsyncRaids(Handle):
         Args:
             name: The new name of the RAID.
             uuid: The UUID of the RAID.
-            add_block_devices: The IDs of the block devices to add.
-            remove_block_devices: The IDs of the block devices to remove.
+            add_block_devices: The IDs of the block devices to add to the RAID.
+            remove_block_devices: The IDs of the block devices to remove from the RAID.
             add_spare_devices: The IDs of the block devices to add as spares.
             remove_spare_devices: The IDs of the spare block devices to remove.
-            add_partitions: The IDs of the partitions to add.
-            remove_partitions: The IDs of the partitions to remove.
+            add_partitions: The IDs of the partitions to add to the RAID.
+            remove_partitions: The IDs of the partitions to remove from the RAID.
             add_spare_partitions: The IDs of the partitions to add as spares.
-            remove_spare_partitions: The IDs of the spare partitions to remove.
+            remove_spare_partitions: The IDs of the spare partitions to remove from the RAID.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

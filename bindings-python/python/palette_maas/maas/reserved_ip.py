@@ -24,7 +24,7 @@ class ReservedIp(Model):
 
     @property
     def ip(self) -> str:
-        """The IP address."""
+        """The reserved IP address."""
         return self._get("ip")
 
     @property

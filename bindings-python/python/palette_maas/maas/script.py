@@ -17,7 +17,7 @@ HardwareType = Literal["Node", "CPU", "Memory", "Storage", "Network", "GPU"]
 
 A newer server may return other values.
 
-* `Node`: The node as a whole.
+* `Node`: The node as a whole, not one type of hardware.
 * `CPU`: CPU hardware.
 * `Memory`: Memory (RAM) hardware.
 * `Storage`: Storage hardware, such as disks.
@@ -47,7 +47,7 @@ ScriptParallel = Literal["Disabled", "Run along other instances of this script",
 
 A newer server may return other values.
 
-* `Disabled`: The script runs alone.
+* `Disabled`: The script never runs in parallel with other scripts.
 * `Run along other instances of this script`: The script can run in parallel with instances of itself for other devices.
 * `Run along any other script.`: The script can run in parallel with any other script.
 """
@@ -68,10 +68,10 @@ ScriptType = Literal["Commissioning script", "Testing script", "Release script",
 
 A newer server may return other values.
 
-* `Commissioning script`: Runs during commissioning.
-* `Testing script`: Runs during hardware testing.
+* `Commissioning script`: The script runs during commissioning.
+* `Testing script`: The script runs during hardware testing.
 * `Release script`: Runs before a machine is released (MAAS 3.5 or newer).
-* `Deployment script`: Runs during deployment (MAAS 3.8 or newer).
+* `Deployment script`: The script runs during deployment (MAAS 3.8 or newer).
 """
 
 ScriptTypeName = Literal[
@@ -145,7 +145,7 @@ class Script(Model):
 
     @property
     def type_name(self) -> str:
-        """The display name of `kind`."""
+        """The display name of the script's type (`kind`)."""
         return self._get("type_name")
 
     @property
@@ -155,7 +155,7 @@ class Script(Model):
 
     @property
     def hardware_type_name(self) -> str:
-        """The display name of `hardware_type`."""
+        """The display name of the hardware category (`hardware_type`)."""
         return self._get("hardware_type_name")
 
     @property
@@ -170,7 +170,7 @@ class Script(Model):
 
     @property
     def parallel_name(self) -> str:
-        """The display name of `parallel`."""
+        """The display name of `parallel`, which says whether the script can run alongside other scripts."""
         return self._get("parallel_name")
 
     @property
@@ -195,7 +195,7 @@ class Script(Model):
 
     @property
     def destructive(self) -> bool:
-        """Whether the script destroys data."""
+        """Whether the script destroys data on the machine."""
         return self._get("destructive")
 
     @property
@@ -246,22 +246,22 @@ class ScriptRevision(Model):
 
     @property
     def id(self) -> int:
-        """The ID of the revision."""
+        """The ID of this revision of the script."""
         return self._get("id")
 
     @property
     def comment(self) -> str | None:
-        """The comment on this revision."""
+        """The comment on this revision of the script."""
         return self._get("comment")
 
     @property
     def created(self) -> datetime | None:
-        """When the revision was created."""
+        """When this revision of the script was created."""
         return self._get("created")
 
     @property
     def data(self) -> str | None:
-        """The base64-encoded script content, if requested."""
+        """The script content of this revision, base64-encoded. MAAS returns the content only if you set `include_script`."""
         return self._get("data")
 
 
@@ -503,7 +503,7 @@ class Scripts(Calls):
             hardware_type: The hardware category that the script applies to.
             parallel: Whether the script can run in parallel with other scripts.
             time_limit: The script's time limit, in seconds.
-            destructive: Whether the script destroys data.
+            destructive: Whether the script destroys data on the machine.
             comment: A comment on this revision of the script.
             for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
             may_reboot: Whether the script may reboot the machine.
@@ -567,7 +567,7 @@ class Scripts(Calls):
             hardware_type: The hardware category that the script applies to.
             parallel: Whether the script can run in parallel with other scripts.
             time_limit: The script's time limit, in seconds.
-            destructive: Whether the script destroys data.
+            destructive: Whether the script destroys data on the machine.
             comment: A comment on the new revision of the script.
             for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
             may_reboot: Whether the script may reboot the machine.
@@ -768,7 +768,7 @@ class AsyncScripts(Calls):
             hardware_type: The hardware category that the script applies to.
             parallel: Whether the script can run in parallel with other scripts.
             time_limit: The script's time limit, in seconds.
-            destructive: Whether the script destroys data.
+            destructive: Whether the script destroys data on the machine.
             comment: A comment on this revision of the script.
             for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
             may_reboot: Whether the script may reboot the machine.
@@ -832,7 +832,7 @@ class AsyncScripts(Calls):
             hardware_type: The hardware category that the script applies to.
             parallel: Whether the script can run in parallel with other scripts.
             time_limit: The script's time limit, in seconds.
-            destructive: Whether the script destroys data.
+            destructive: Whether the script destroys data on the machine.
             comment: A comment on the new revision of the script.
             for_hardware: The hardware that the script applies to, as modalias strings or PCI or USB IDs.
             may_reboot: Whether the script may reboot the machine.

@@ -46,7 +46,7 @@ class NodeResult(Model):
 
     @property
     def id(self) -> int:
-        """The ID of the result."""
+        """The ID of the script result."""
         return self._get("id")
 
     @property
@@ -76,7 +76,7 @@ class NodeResult(Model):
 
     @property
     def created(self) -> datetime | None:
-        """When the result was created."""
+        """When the script result was created."""
         return self._get("created")
 
     @property
@@ -112,7 +112,7 @@ class ScriptResult(Model):
 
     @property
     def status_name(self) -> str:
-        """The display name of `status`."""
+        """The display name of the script status (`status`)."""
         return self._get("status_name")
 
     @property
@@ -122,7 +122,7 @@ class ScriptResult(Model):
 
     @property
     def created(self) -> datetime | None:
-        """When the result was created."""
+        """When the script result was created."""
         return self._get("created")
 
     @property
@@ -142,12 +142,12 @@ class ScriptResult(Model):
 
     @property
     def runtime(self) -> str:
-        """The run time, as `H:MM:SS`."""
+        """How long the script ran, as `H:MM:SS`."""
         return self._get("runtime")
 
     @property
     def estimated_runtime(self) -> str:
-        """The estimated run time, as `H:MM:SS`."""
+        """The script's estimated run time, as `H:MM:SS`."""
         return self._get("estimated_runtime")
 
     @property
@@ -167,7 +167,7 @@ class ScriptResult(Model):
 
     @property
     def script_id(self) -> int | None:
-        """The ID of the script."""
+        """The ID of the script that produced this result."""
         return self._get("script_id")
 
     @property
@@ -223,7 +223,7 @@ class ScriptSet(Model):
 
     @property
     def type_name(self) -> str:
-        """The display name of `kind`."""
+        """The display name of the script set's type (`kind`)."""
         return self._get("type_name")
 
     @property
@@ -233,22 +233,22 @@ class ScriptSet(Model):
 
     @property
     def status_name(self) -> str:
-        """The display name of `status`."""
+        """The display name of the script status (`status`)."""
         return self._get("status_name")
 
     @property
     def started(self) -> datetime | None:
-        """When the first script started."""
+        """When the first script in the set started."""
         return self._get("started")
 
     @property
     def ended(self) -> datetime | None:
-        """When the last script finished."""
+        """When the last script in the set finished."""
         return self._get("ended")
 
     @property
     def runtime(self) -> str:
-        """The run time, as `H:MM:SS`."""
+        """How long the set of scripts ran, as `H:MM:SS`."""
         return self._get("runtime")
 
     @property
@@ -258,7 +258,7 @@ class ScriptSet(Model):
 
     @property
     def results(self) -> list[ScriptResult]:
-        """The result of each script."""
+        """The result of each script in the set."""
         return self._get("results")
 
     @property

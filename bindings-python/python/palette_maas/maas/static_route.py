@@ -29,7 +29,7 @@ class StaticRoute(Model):
 
     @property
     def destination(self) -> maas.Subnet | None:
-        """The destination subnet."""
+        """The subnet that the route leads to."""
         return self._get("destination")
 
     @property
@@ -120,7 +120,7 @@ class StaticRoutes(Calls):
 
         Args:
             source: The source subnet. Machines with an address in this subnet get the route.
-            destination: The destination subnet.
+            destination: The subnet that the route leads to.
             gateway_ip: The gateway's address on the source subnet.
             metric: The route metric. Routes with lower values are preferred.
             extra: Additional request parameters that this version has no argument for.
@@ -223,7 +223,7 @@ class AsyncStaticRoutes(Calls):
 
         Args:
             source: The source subnet. Machines with an address in this subnet get the route.
-            destination: The destination subnet.
+            destination: The subnet that the route leads to.
             gateway_ip: The gateway's address on the source subnet.
             metric: The route metric. Routes with lower values are preferred.
             extra: Additional request parameters that this version has no argument for.

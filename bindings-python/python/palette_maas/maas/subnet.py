@@ -130,7 +130,7 @@ class Subnet(Model):
 
     @property
     def dns_servers(self) -> list[str]:
-        """The addresses of the DNS servers."""
+        """The IP addresses of the subnet's DNS servers."""
         return self._get("dns_servers")
 
     @property
@@ -145,12 +145,12 @@ class Subnet(Model):
 
     @property
     def allow_dns(self) -> bool:
-        """Whether machines may use MAAS for DNS."""
+        """Whether machines on the subnet may use MAAS as their DNS server."""
         return self._get("allow_dns")
 
     @property
     def allow_proxy(self) -> bool:
-        """Whether machines may use MAAS's proxy."""
+        """Whether machines on the subnet may use the MAAS HTTP proxy."""
         return self._get("allow_proxy")
 
     @property
@@ -178,7 +178,7 @@ class SubnetStatistics(Model):
 
     @property
     def num_available(self) -> float:
-        """The number of free addresses."""
+        """The number of free IP addresses in the subnet."""
         return self._get("num_available")
 
     @property
@@ -193,7 +193,7 @@ class SubnetStatistics(Model):
 
     @property
     def total_addresses(self) -> float:
-        """The total number of addresses."""
+        """The total number of IP addresses in the subnet."""
         return self._get("total_addresses")
 
     @property
@@ -249,7 +249,7 @@ class UsedAddress(Model):
 
     @property
     def ip(self) -> str:
-        """The IP address."""
+        """The IP address that is in use."""
         return self._get("ip")
 
     @property
@@ -341,8 +341,8 @@ class Subnets(Calls):
             name: The name of the subnet. Default: its CIDR.
             description: A description of the subnet.
             vlan: The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN.
-            fabric: The ID of the fabric.
-            vid: The 802.1Q VLAN ID (VID).
+            fabric: The ID of the fabric to create the subnet in.
+            vid: The 802.1Q ID (VID) of the subnet's VLAN.
             gateway_ip: The IP address of the gateway.
             dns_servers: The IP addresses of the DNS servers.
             rdns_mode: The reverse DNS mode of the subnet.
@@ -592,8 +592,8 @@ class AsyncSubnets(Calls):
             name: The name of the subnet. Default: its CIDR.
             description: A description of the subnet.
             vlan: The MAAS ID of the VLAN. Default: the VLAN given by `fabric` and `vid`, or else the default VLAN.
-            fabric: The ID of the fabric.
-            vid: The 802.1Q VLAN ID (VID).
+            fabric: The ID of the fabric to create the subnet in.
+            vid: The 802.1Q ID (VID) of the subnet's VLAN.
             gateway_ip: The IP address of the gateway.
             dns_servers: The IP addresses of the DNS servers.
             rdns_mode: The reverse DNS mode of the subnet.

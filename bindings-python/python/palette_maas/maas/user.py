@@ -19,7 +19,7 @@ class User(Model):
 
     @property
     def username(self) -> str:
-        """The unique username."""
+        """The user's unique login name."""
         return self._get("username")
 
     @property

@@ -34,17 +34,17 @@ class Vlan(Model):
 
     @property
     def fabric(self) -> str:
-        """The fabric's name."""
+        """The name of the VLAN's fabric."""
         return self._get("fabric")
 
     @property
     def fabric_id(self) -> int:
-        """The ID of the fabric."""
+        """The ID of the VLAN's fabric."""
         return self._get("fabric_id")
 
     @property
     def mtu(self) -> int:
-        """The MTU, in bytes."""
+        """The VLAN's MTU, in bytes."""
         return self._get("mtu")
 
     @property
@@ -137,7 +137,7 @@ class Vlans(Handle):
             name: The name of the VLAN. Default: its VID.
             description: A description of the VLAN.
             mtu: The MTU, in bytes, from 552 to 65535. Default: 1500.
-            space: The name or ID of the space.
+            space: The name or ID of the network space to put the VLAN in.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -275,7 +275,7 @@ class AsyncVlans(Handle):
             name: The name of the VLAN. Default: its VID.
             description: A description of the VLAN.
             mtu: The MTU, in bytes, from 552 to 65535. Default: 1500.
-            space: The name or ID of the space.
+            space: The name or ID of the network space to put the VLAN in.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

@@ -29,12 +29,12 @@ class VmCluster(Model):
 
     @property
     def project(self) -> str:
-        """The LXD project."""
+        """The LXD project that the VM cluster uses."""
         return self._get("project")
 
     @property
     def version(self) -> str:
-        """The version of LXD."""
+        """The LXD version of the VM cluster."""
         return self._get("version")
 
     @property
@@ -54,12 +54,12 @@ class VmCluster(Model):
 
     @property
     def used(self) -> VmClusterResources:
-        """The resources that virtual machines are using."""
+        """The VM cluster's resources that virtual machines are using."""
         return self._get("used")
 
     @property
     def available(self) -> VmClusterResources:
-        """The resources that are still available."""
+        """The VM cluster's resources that are still available."""
         return self._get("available")
 
     @property
@@ -80,7 +80,7 @@ class VmClusterResources(Model):
 
     @property
     def cores(self) -> int:
-        """The number of CPU cores."""
+        """The number of CPU cores across the VM cluster's hosts."""
         return self._get("cores")
 
     @property
@@ -90,7 +90,7 @@ class VmClusterResources(Model):
 
     @property
     def storage(self) -> int:
-        """The amount of storage, in bytes."""
+        """The amount of storage across the VM cluster's hosts, in bytes."""
         return self._get("storage")
 
 

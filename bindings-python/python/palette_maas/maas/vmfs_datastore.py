@@ -54,7 +54,7 @@ class VmfsDatastore(Model):
 
     @property
     def human_size(self) -> str:
-        """The size as human-readable text."""
+        """The size of the datastore, as human-readable text."""
         return self._get("human_size")
 
     @property

@@ -49,27 +49,27 @@ class VolumeGroup(Model):
 
     @property
     def human_size(self) -> str:
-        """The size as human-readable text."""
+        """The size of the volume group, as human-readable text."""
         return self._get("human_size")
 
     @property
     def available_size(self) -> int:
-        """The unused space, in bytes."""
+        """The unused space in the volume group, in bytes."""
         return self._get("available_size")
 
     @property
     def human_available_size(self) -> str:
-        """The unused space, as human-readable text."""
+        """The unused space in the volume group, as human-readable text."""
         return self._get("human_available_size")
 
     @property
     def used_size(self) -> int:
-        """The used space, in bytes."""
+        """The used space in the volume group, in bytes."""
         return self._get("used_size")
 
     @property
     def human_used_size(self) -> str:
-        """The used space, as human-readable text."""
+        """The used space in the volume group, as human-readable text."""
         return self._get("human_used_size")
 
     @property

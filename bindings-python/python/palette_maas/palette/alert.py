@@ -13,9 +13,9 @@ AlertChannelType = Literal["email", "app", "http"]
 
 A newer server may return other values.
 
-* `email`: Sends an email.
+* `email`: Sends alerts by email.
 * `app`: Shows a notification in the Palette console.
-* `http`: Sends an HTTP request (webhook).
+* `http`: Sends alerts as HTTP requests to a webhook.
 """
 
 
@@ -31,7 +31,7 @@ class AlertChannelOptions(TypedDict):
     identifiers: NotRequired[str | Sequence[str]]
     """The email addresses to notify."""
     url: NotRequired[str]
-    """The webhook URL."""
+    """The URL of the webhook that receives the alerts."""
     method: NotRequired[str]
     """The HTTP method of the webhook request, such as `POST`."""
     headers: NotRequired[Mapping[str, str]]

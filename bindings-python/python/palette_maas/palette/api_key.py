@@ -82,17 +82,17 @@ class ApiKeyUser(Model):
 
     @property
     def first_name(self) -> str:
-        """The user's first name."""
+        """The first name of the user who owns the API key."""
         return self._get("first_name")
 
     @property
     def last_name(self) -> str:
-        """The user's last name."""
+        """The last name of the user who owns the API key."""
         return self._get("last_name")
 
     @property
     def uid(self) -> str:
-        """The UID of the user."""
+        """The UID of the user who owns the API key."""
         return self._get("uid")
 
 

@@ -104,7 +104,7 @@ class DefinedProfileOptions(TypedDict):
     packs: NotRequired[Sequence[palette.PackOptions | Mapping[str, Any]]]
     """The packs whose values override the profile's."""
     uid: str | AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
-    """The UID of the profile."""
+    """The UID of the cluster profile."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -119,7 +119,7 @@ class PackUpdateOptions(TypedDict):
     name: str
     """The name of the pack."""
     registry_uid: NotRequired[str]
-    """The UID of the registry."""
+    """The UID of the registry that provides the pack."""
     tag: NotRequired[str]
     """The version tag, such as `1.30.x`. A tag can point to newer versions over time."""
     kind: NotRequired[palette.PackType]
@@ -138,6 +138,6 @@ class ProfileUpdateOptions(TypedDict):
     packs: NotRequired[Sequence[PackUpdateOptions | Mapping[str, Any]]]
     """The packs in the profile, ordered from the lowest layer to the highest."""
     uid: str
-    """The UID of the profile."""
+    """The UID of the cluster profile."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -50,7 +50,7 @@ class AwsAccount(Model):
 
     @property
     def partition(self) -> AwsPartition | None:
-        """The AWS partition."""
+        """The AWS partition of the account: commercial or GovCloud."""
         return self._get("partition")
 
     @property
@@ -65,7 +65,7 @@ class AwsAccount(Model):
 
     @property
     def secret_key(self) -> str | None:
-        """The secret access key."""
+        """The AWS secret access key."""
         return self._get("secret_key")
 
     @property
@@ -92,7 +92,7 @@ class AwsCredentials(TypedDict):
     credential_type: NotRequired[AwsCredentialType]
     """The authentication method. Default: an access key."""
     partition: NotRequired[AwsPartition]
-    """The AWS partition."""
+    """The AWS partition of the account: commercial or GovCloud."""
     pod_permission_boundary_arn: NotRequired[str]
     """The ARN of the IAM permissions boundary, for the `pod-identity` credential type."""
     pod_role_arn: NotRequired[str]
@@ -100,7 +100,7 @@ class AwsCredentials(TypedDict):
     policy_arns: NotRequired[str | Sequence[str]]
     """The ARNs of the IAM policies for the nodes."""
     secret_key: NotRequired[str | Secret[str]]
-    """The secret access key."""
+    """The AWS secret access key."""
     secret_cloud: NotRequired[AwsSecretCloudOptions | Mapping[str, Any]]
     """The credential settings for an AWS Secret region."""
     secret_token: NotRequired[str | Secret[str]]
@@ -174,22 +174,22 @@ class AwsSecretCloud(Model):
 
     @property
     def name_prefix(self) -> str:
-        """The prefix for resource names."""
+        """The prefix for the names of AWS resources."""
         return self._get("name_prefix")
 
     @property
     def permission_boundary(self) -> str:
-        """The IAM permissions boundary."""
+        """The IAM permissions boundary for the AWS Secret Cloud account."""
         return self._get("permission_boundary")
 
     @property
     def policy(self) -> str:
-        """The IAM policy."""
+        """The IAM policy for the AWS Secret Cloud account."""
         return self._get("policy")
 
     @property
     def role(self) -> str:
-        """The IAM role."""
+        """The IAM role for the AWS Secret Cloud account."""
         return self._get("role")
 
     @property
@@ -212,13 +212,13 @@ class AwsSecretCloudOptions(TypedDict):
     mission: NotRequired[str]
     """The mission name used to request credentials from the access portal."""
     name_prefix: NotRequired[str]
-    """The prefix for resource names."""
+    """The prefix for the names of AWS resources."""
     permission_boundary: NotRequired[str]
-    """The IAM permissions boundary."""
+    """The IAM permissions boundary for the AWS Secret Cloud account."""
     policy: NotRequired[str]
-    """The IAM policy."""
+    """The IAM policy for the AWS Secret Cloud account."""
     role: NotRequired[str]
-    """The IAM role."""
+    """The IAM role for the AWS Secret Cloud account."""
     ca: NotRequired[str]
     """The PEM-encoded CA certificate."""
     cert: NotRequired[str]

@@ -91,7 +91,7 @@ class BackupConfig(Model):
 
     @property
     def schedule(self) -> palette.Schedule | None:
-        """The schedule, as a cron expression."""
+        """The backup schedule, as a cron expression."""
         return self._get("schedule")
 
 
@@ -159,7 +159,7 @@ class BackupRequest(Model):
 
     @property
     def content(self) -> BackupContent | None:
-        """What the backups include."""
+        """The Kubernetes resources that the backups include."""
         return self._get("content")
 
     @property
@@ -205,7 +205,7 @@ class BackupStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the backup's status."""
         return self._get("message")
 
     @property
@@ -226,12 +226,12 @@ class Backups(Model):
 
     @property
     def spec(self) -> BackupsSpec:
-        """The backup schedule."""
+        """The cluster's backup schedule."""
         return self._get("spec")
 
     @property
     def status(self) -> BackupsStatus:
-        """The existing backups."""
+        """The cluster's existing backups."""
         return self._get("status")
 
     @other_name
@@ -252,7 +252,7 @@ class BackupsSpec(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster that is backed up."""
         return self._get("cluster_uid")
 
     @property
@@ -284,7 +284,7 @@ class Restore(Model):
 
     @property
     def backup_name(self) -> str:
-        """The backup's name."""
+        """The name of the backup that was restored."""
         return self._get("backup_name")
 
     @property
@@ -320,7 +320,7 @@ class RestoreReference(Model):
 
     @property
     def backup_name(self) -> str:
-        """The backup's name."""
+        """The name of the backup that was restored."""
         return self._get("backup_name")
 
     @property
@@ -346,7 +346,7 @@ class RestoreResult(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the restore's result."""
         return self._get("message")
 
     @property
@@ -372,7 +372,7 @@ class Restores(Model):
 
     @property
     def status(self) -> RestoresStatus:
-        """The restores and their results."""
+        """The cluster's restore operations and their results."""
         return self._get("status")
 
     @other_name
@@ -393,7 +393,7 @@ class RestoresSpec(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster that the restores belong to."""
         return self._get("cluster_uid")
 
 
@@ -404,5 +404,5 @@ class RestoresStatus(Model):
 
     @property
     def restores(self) -> list[Restore]:
-        """The restores and their results."""
+        """The cluster's restore operations and their results."""
         return self._get("restores")

@@ -83,7 +83,7 @@ class Bucket(Model):
 
     @property
     def name(self) -> str:
-        """The name of the bucket."""
+        """The name of the bucket that stores the backups."""
         return self._get("name")
 
     @property
@@ -93,12 +93,12 @@ class Bucket(Model):
 
     @property
     def credentials(self) -> palette.AwsAccount | None:
-        """The AWS credentials."""
+        """The AWS credentials for accessing the bucket."""
         return self._get("credentials")
 
     @property
     def region(self) -> str:
-        """The AWS region."""
+        """The AWS region of the bucket."""
         return self._get("region")
 
     @property
@@ -251,9 +251,9 @@ class BackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
@@ -293,10 +293,10 @@ class BackupLocations(Calls):
         Calls `POST /v1/clouds/aws/s3/validate`.
 
         Args:
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
-            folder: The folder in the bucket.
+            bucket: The name of the bucket to check.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
+            folder: The folder to check in the bucket.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -331,9 +331,9 @@ class BackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
@@ -381,9 +381,9 @@ class BackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
@@ -435,9 +435,9 @@ class BackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
@@ -601,9 +601,9 @@ class AsyncBackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
@@ -643,10 +643,10 @@ class AsyncBackupLocations(Calls):
         Calls `POST /v1/clouds/aws/s3/validate`.
 
         Args:
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
-            folder: The folder in the bucket.
+            bucket: The name of the bucket to check.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
+            folder: The folder to check in the bucket.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -681,9 +681,9 @@ class AsyncBackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
@@ -731,9 +731,9 @@ class AsyncBackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.
@@ -785,9 +785,9 @@ class AsyncBackupLocations(Calls):
 
         Args:
             name: The name of the backup location.
-            bucket: The bucket's name.
-            credentials: The AWS credentials.
-            region: The AWS region.
+            bucket: The name of the bucket that stores the backups.
+            credentials: The AWS credentials for accessing the bucket.
+            region: The AWS region of the bucket.
             ca_cert: The PEM-encoded CA certificate of the object store.
             s3_force_path_style: Whether to use path-style S3 URLs, which put the bucket name in the path.
             s3_url: The endpoint URL of an S3-compatible store. Not needed for AWS.

@@ -35,7 +35,7 @@ class CertificateAuthority(Model):
 
     @property
     def expiry(self) -> datetime | None:
-        """When the certificate authority expires."""
+        """When the CA certificate expires."""
         return self._get("expiry")
 
     @property
@@ -56,5 +56,5 @@ class NodeCertificates(Model):
 
     @property
     def name(self) -> str:
-        """The name of the node."""
+        """The name of the node that holds the certificates."""
         return self._get("name")

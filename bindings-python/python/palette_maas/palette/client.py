@@ -153,10 +153,10 @@ class Client(_by_hand.Blocking):
         Calls `POST /v1/clouds/aws/cloudwatch/validate`.
 
         Args:
-            credentials: The AWS credentials.
-            group: The CloudWatch log group.
-            region: The AWS region.
-            stream: The CloudWatch log stream.
+            credentials: The AWS credentials for writing to CloudWatch.
+            group: The CloudWatch log group that receives the audit logs.
+            region: The AWS region of the CloudWatch log group.
+            stream: The CloudWatch log stream that receives the audit logs.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -762,10 +762,10 @@ class AsyncClient(_by_hand.Awaited):
         Calls `POST /v1/clouds/aws/cloudwatch/validate`.
 
         Args:
-            credentials: The AWS credentials.
-            group: The CloudWatch log group.
-            region: The AWS region.
-            stream: The CloudWatch log stream.
+            credentials: The AWS credentials for writing to CloudWatch.
+            group: The CloudWatch log group that receives the audit logs.
+            region: The AWS region of the CloudWatch log group.
+            stream: The CloudWatch log stream that receives the audit logs.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """

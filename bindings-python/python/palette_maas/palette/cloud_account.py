@@ -116,7 +116,7 @@ class CloudAccountSummary(Model):
 
     @property
     def spec(self) -> CloudAccountSummarySpec:
-        """Identifies the account at the cloud provider."""
+        """The identity of the cloud account at its cloud provider."""
         return self._get("spec")
 
     @property

@@ -38,7 +38,7 @@ class CloudConfig(Model):
 
     @property
     def status(self) -> CloudConfigStatus:
-        """The provisioning status and node image."""
+        """The cluster's provisioning status and node image."""
         return self._get("status")
 
     @other_name
@@ -80,7 +80,7 @@ class CloudConfigStatus(Model):
 
     @property
     def conditions(self) -> list[palette.Condition]:
-        """The conditions that track provisioning."""
+        """The status conditions that track the cluster's provisioning."""
         return self._get("conditions")
 
     @property
@@ -302,7 +302,7 @@ class CloudConfigHandle(Handle):
         Args:
             name: The name of the node pool. Unique within the cluster.
             resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
-            size: The number of nodes. Required.
+            size: The number of nodes in the pool. Required.
             min_size: Minimum number of nodes when autoscaling.
             max_size: Maximum number of nodes when autoscaling.
             control_plane: Whether this is the control plane pool.
@@ -534,7 +534,7 @@ class AsyncCloudConfigHandle(Handle):
         Args:
             name: The name of the node pool. Unique within the cluster.
             resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
-            size: The number of nodes. Required.
+            size: The number of nodes in the pool. Required.
             min_size: Minimum number of nodes when autoscaling.
             max_size: Maximum number of nodes when autoscaling.
             control_plane: Whether this is the control plane pool.

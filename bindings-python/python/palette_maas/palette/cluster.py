@@ -19,8 +19,8 @@ ApplyAction = Literal["DownloadAndInstall", "DownloadAndInstallLater"]
 
 A newer server may return other values.
 
-* `DownloadAndInstall`: Apply the change immediately.
-* `DownloadAndInstallLater`: Defer the change until you explicitly apply it.
+* `DownloadAndInstall`: Download and install the cluster profile change immediately.
+* `DownloadAndInstallLater`: Defer the cluster profile change until you explicitly apply it.
 """
 
 
@@ -66,12 +66,12 @@ class AddOnService(Model):
 
     @property
     def endpoint(self) -> str:
-        """The endpoint of the service."""
+        """The endpoint of the add-on service."""
         return self._get("endpoint")
 
     @property
     def name(self) -> str:
-        """The name of the service."""
+        """The name of the add-on service."""
         return self._get("name")
 
 
@@ -98,12 +98,12 @@ class ApplyStatus(Model):
 
     @property
     def action_type(self) -> ApplyAction | None:
-        """Whether the change is applied immediately or deferred."""
+        """Whether the cluster profile change is applied immediately or deferred."""
         return self._get("action_type")
 
     @property
     def can_be_applied(self) -> bool:
-        """Whether the change is ready to be applied."""
+        """Whether the cluster profile change is ready to be applied."""
         return self._get("can_be_applied")
 
     @property
@@ -314,7 +314,7 @@ class LoadBalancerService(Model):
 
     @property
     def name(self) -> str:
-        """The name of the service."""
+        """The name of the Kubernetes load balancer service."""
         return self._get("name")
 
     @property
@@ -423,7 +423,7 @@ class ServicePort(Model):
 
     @property
     def port(self) -> int:
-        """The port number."""
+        """The port on which the service listens."""
         return self._get("port")
 
     @property
@@ -439,7 +439,7 @@ class TemplateReference(Model):
 
     @property
     def project_uid(self) -> str:
-        """The UID of the project."""
+        """The UID of the cluster template's project."""
         return self._get("project_uid")
 
     @property
@@ -455,12 +455,12 @@ class Upgrade(Model):
 
     @property
     def reason(self) -> list[str]:
-        """The reasons for the upgrade."""
+        """The reasons why the cluster was upgraded."""
         return self._get("reason")
 
     @property
     def timestamp(self) -> datetime | None:
-        """When the upgrade happened."""
+        """When the cluster was upgraded."""
         return self._get("timestamp")
 
 
@@ -688,7 +688,7 @@ class ClusterHandle(Handle):
         Calls `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
 
         Args:
-            backup_name: The backup's name.
+            backup_name: The name of the backup to restore.
             backup_request_uid: The UID of the request that created the backup.
             cluster_uid: The UID of the cluster to restore to.
             cluster_resources: Which cluster-scoped resources to restore.
@@ -1074,12 +1074,12 @@ class ClusterHandle(Handle):
         Calls `PUT /v1/spectroclusters/{uid}/location`.
 
         Args:
-            country_code: The country code.
-            country_name: The country name.
-            region_code: The region code.
-            region_name: The region name.
-            latitude: The latitude, in degrees.
-            longitude: The longitude, in degrees.
+            country_code: The code of the country where the cluster is located.
+            country_name: The name of the country where the cluster is located.
+            region_code: The code of the geographic region where the cluster is located.
+            region_name: The name of the geographic region where the cluster is located.
+            latitude: The latitude of the cluster's location, in degrees.
+            longitude: The longitude of the cluster's location, in degrees.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -1167,8 +1167,8 @@ class ClusterHandle(Handle):
         Args:
             enabled: Whether the cluster can host virtual clusters.
             endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
-            ingress_host: The ingress hostname.
-            ingress_port: The ingress port.
+            ingress_host: The hostname of the ingress that exposes the virtual clusters.
+            ingress_port: The port of the ingress that exposes the virtual clusters.
             external_ips: The external IP addresses of the load balancer.
             external_traffic_policy: The external traffic policy of the load balancer.
             source_ranges: The source CIDRs that are allowed to reach the load balancer.
@@ -1526,10 +1526,10 @@ class ClusterHandle(Handle):
 
         Args:
             name: The namespace name, or a regular expression if `is_regex` is set.
-            is_regex: Whether the name is a regular expression.
-            cpu_cores: Maximum number of CPU cores.
-            memory_mib: Maximum memory, in MiB.
-            gpu_limit: Maximum number of GPUs. -1 means no limit.
+            is_regex: Whether the namespace's name is a regular expression.
+            cpu_cores: Maximum number of CPU cores that the namespace can use.
+            memory_mib: Maximum memory that the namespace can use, in MiB.
+            gpu_limit: Maximum number of GPUs that the namespace can use. -1 means no limit.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -2460,7 +2460,7 @@ class AsyncClusterHandle(Handle):
         Calls `POST /v1/spectroclusters/{uid}/features/restore/onDemand`.
 
         Args:
-            backup_name: The backup's name.
+            backup_name: The name of the backup to restore.
             backup_request_uid: The UID of the request that created the backup.
             cluster_uid: The UID of the cluster to restore to.
             cluster_resources: Which cluster-scoped resources to restore.
@@ -2849,12 +2849,12 @@ class AsyncClusterHandle(Handle):
         Calls `PUT /v1/spectroclusters/{uid}/location`.
 
         Args:
-            country_code: The country code.
-            country_name: The country name.
-            region_code: The region code.
-            region_name: The region name.
-            latitude: The latitude, in degrees.
-            longitude: The longitude, in degrees.
+            country_code: The code of the country where the cluster is located.
+            country_name: The name of the country where the cluster is located.
+            region_code: The code of the geographic region where the cluster is located.
+            region_name: The name of the geographic region where the cluster is located.
+            latitude: The latitude of the cluster's location, in degrees.
+            longitude: The longitude of the cluster's location, in degrees.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -2942,8 +2942,8 @@ class AsyncClusterHandle(Handle):
         Args:
             enabled: Whether the cluster can host virtual clusters.
             endpoint_type: How virtual clusters are exposed: through an ingress or a load balancer.
-            ingress_host: The ingress hostname.
-            ingress_port: The ingress port.
+            ingress_host: The hostname of the ingress that exposes the virtual clusters.
+            ingress_port: The port of the ingress that exposes the virtual clusters.
             external_ips: The external IP addresses of the load balancer.
             external_traffic_policy: The external traffic policy of the load balancer.
             source_ranges: The source CIDRs that are allowed to reach the load balancer.
@@ -3308,10 +3308,10 @@ class AsyncClusterHandle(Handle):
 
         Args:
             name: The namespace name, or a regular expression if `is_regex` is set.
-            is_regex: Whether the name is a regular expression.
-            cpu_cores: Maximum number of CPU cores.
-            memory_mib: Maximum memory, in MiB.
-            gpu_limit: Maximum number of GPUs. -1 means no limit.
+            is_regex: Whether the namespace's name is a regular expression.
+            cpu_cores: Maximum number of CPU cores that the namespace can use.
+            memory_mib: Maximum memory that the namespace can use, in MiB.
+            gpu_limit: Maximum number of GPUs that the namespace can use. -1 means no limit.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -4061,8 +4061,8 @@ class Clusters(Calls):
         Calls `POST /v1/dashboard/spectroclusters/search`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only clusters with exactly this name.
+            name_contains: Only clusters whose name contains this text.
             cloud: Only clusters of this cloud type, such as `maas`.
             deleted: Whether to list deleted clusters instead of existing ones.
             nested: Whether to list virtual clusters instead of regular ones.
@@ -4183,13 +4183,13 @@ class Clusters(Calls):
             control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
                 such as `10m`.
             update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
-            timezone: The time zone, such as `Europe/Berlin`.
+            timezone: The cluster's time zone, such as `Europe/Berlin`.
             pause: Whether Palette's management of the cluster is paused.
             meta_attribute: Free-form text to store with the cluster.
             location: The geographic location of the cluster.
             host_cluster: The settings for hosting virtual clusters on this cluster.
-            hyper_shift: The OpenShift or HyperShift settings.
-            namespaces: The resource quotas for namespaces.
+            hyper_shift: The cluster's OpenShift or HyperShift settings.
+            namespaces: The resource quotas for the cluster's namespaces.
             rbacs: The Kubernetes role bindings to create on the cluster.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -4285,13 +4285,13 @@ class Clusters(Calls):
             control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
                 such as `10m`.
             update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
-            timezone: The time zone, such as `Europe/Berlin`.
+            timezone: The cluster's time zone, such as `Europe/Berlin`.
             pause: Whether Palette's management of the cluster is paused.
             meta_attribute: Free-form text to store with the cluster.
             location: The geographic location of the cluster.
             host_cluster: The settings for hosting virtual clusters on this cluster.
-            hyper_shift: The OpenShift or HyperShift settings.
-            namespaces: The resource quotas for namespaces.
+            hyper_shift: The cluster's OpenShift or HyperShift settings.
+            namespaces: The resource quotas for the cluster's namespaces.
             rbacs: The Kubernetes role bindings to create on the cluster.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -4349,7 +4349,7 @@ class Clusters(Calls):
         Calls `POST /v1/spectroclusters/maas/rate`.
 
         Args:
-            domain: The MAAS DNS domain.
+            domain: The MAAS DNS domain of the cluster's machines.
             enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
             ntp_servers: NTP servers that override those in the OS image.
             ssh_keys: The SSH public keys to install for the `spectro` user on each node.
@@ -4423,8 +4423,8 @@ class Clusters(Calls):
         Calls `POST /v1/spectroclusters/maas/import`.
 
         Args:
-            name: The name of the cluster.
-            annotations: The annotations of the cluster.
+            name: The name to give the imported cluster in Palette.
+            annotations: The annotations to set on the imported cluster.
             labels: The labels of the cluster. The Palette console shows them as tags.
             mode: The level of access that Palette has. Default: Palette manages the cluster.
             ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.
@@ -4464,14 +4464,14 @@ class Clusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
-        `Clusters.import_existing`.
+        """Registers an existing cluster on any cloud for import and returns its UID. In all other respects, this call
+        behaves like `Clusters.import_existing`.
 
         Calls `POST /v1/spectroclusters/generic/import`.
 
         Args:
-            name: The name of the cluster.
-            annotations: The annotations of the cluster.
+            name: The name to give the imported cluster in Palette.
+            annotations: The annotations to set on the imported cluster.
             labels: The labels of the cluster. The Palette console shows them as tags.
             mode: The level of access that Palette has. Default: Palette manages the cluster.
             ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.
@@ -4552,8 +4552,8 @@ class AsyncClusters(Calls):
         Calls `POST /v1/dashboard/spectroclusters/search`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only clusters with exactly this name.
+            name_contains: Only clusters whose name contains this text.
             cloud: Only clusters of this cloud type, such as `maas`.
             deleted: Whether to list deleted clusters instead of existing ones.
             nested: Whether to list virtual clusters instead of regular ones.
@@ -4674,13 +4674,13 @@ class AsyncClusters(Calls):
             control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
                 such as `10m`.
             update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
-            timezone: The time zone, such as `Europe/Berlin`.
+            timezone: The cluster's time zone, such as `Europe/Berlin`.
             pause: Whether Palette's management of the cluster is paused.
             meta_attribute: Free-form text to store with the cluster.
             location: The geographic location of the cluster.
             host_cluster: The settings for hosting virtual clusters on this cluster.
-            hyper_shift: The OpenShift or HyperShift settings.
-            namespaces: The resource quotas for namespaces.
+            hyper_shift: The cluster's OpenShift or HyperShift settings.
+            namespaces: The resource quotas for the cluster's namespaces.
             rbacs: The Kubernetes role bindings to create on the cluster.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -4776,13 +4776,13 @@ class AsyncClusters(Calls):
             control_plane_health_check_timeout: How long a control plane node can be `NotReady` before it is replaced,
                 such as `10m`.
             update_worker_pools_in_parallel: Whether to update worker pools in parallel. Default: one pool at a time.
-            timezone: The time zone, such as `Europe/Berlin`.
+            timezone: The cluster's time zone, such as `Europe/Berlin`.
             pause: Whether Palette's management of the cluster is paused.
             meta_attribute: Free-form text to store with the cluster.
             location: The geographic location of the cluster.
             host_cluster: The settings for hosting virtual clusters on this cluster.
-            hyper_shift: The OpenShift or HyperShift settings.
-            namespaces: The resource quotas for namespaces.
+            hyper_shift: The cluster's OpenShift or HyperShift settings.
+            namespaces: The resource quotas for the cluster's namespaces.
             rbacs: The Kubernetes role bindings to create on the cluster.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -4840,7 +4840,7 @@ class AsyncClusters(Calls):
         Calls `POST /v1/spectroclusters/maas/rate`.
 
         Args:
-            domain: The MAAS DNS domain.
+            domain: The MAAS DNS domain of the cluster's machines.
             enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
             ntp_servers: NTP servers that override those in the OS image.
             ssh_keys: The SSH public keys to install for the `spectro` user on each node.
@@ -4914,8 +4914,8 @@ class AsyncClusters(Calls):
         Calls `POST /v1/spectroclusters/maas/import`.
 
         Args:
-            name: The name of the cluster.
-            annotations: The annotations of the cluster.
+            name: The name to give the imported cluster in Palette.
+            annotations: The annotations to set on the imported cluster.
             labels: The labels of the cluster. The Palette console shows them as tags.
             mode: The level of access that Palette has. Default: Palette manages the cluster.
             ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.
@@ -4955,14 +4955,14 @@ class AsyncClusters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Registers an existing cluster on any cloud for import and returns its UID. Otherwise behaves like
-        `Clusters.import_existing`.
+        """Registers an existing cluster on any cloud for import and returns its UID. In all other respects, this call
+        behaves like `Clusters.import_existing`.
 
         Calls `POST /v1/spectroclusters/generic/import`.
 
         Args:
-            name: The name of the cluster.
-            annotations: The annotations of the cluster.
+            name: The name to give the imported cluster in Palette.
+            annotations: The annotations to set on the imported cluster.
             labels: The labels of the cluster. The Palette console shows them as tags.
             mode: The level of access that Palette has. Default: Palette manages the cluster.
             ca_container_mount_path: The path at which the proxy's CA certificate is mounted in containers.

@@ -116,11 +116,11 @@ class ClusterGroupHostOptions(TypedDict):
     """A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster
-    """The UID of the cluster."""
+    """The UID of the host cluster."""
     ingress_host: NotRequired[str]
     """The ingress hostname, such as `*.dev.example.com`."""
     ingress_port: NotRequired[int]
-    """The ingress port."""
+    """The port of the host cluster's ingress."""
     external_ips: NotRequired[str | Sequence[str]]
     """The external IP addresses of the load balancer."""
     external_traffic_policy: NotRequired[str]
@@ -138,12 +138,12 @@ class ClusterGroupLimits(Model):
 
     @property
     def cpu_milli_core(self) -> int:
-        """The CPU limit, in millicores."""
+        """The CPU limit for each virtual cluster, in millicores."""
         return self._get("cpu_milli_core")
 
     @property
     def memory_mib(self) -> int:
-        """The memory limit, in MiB."""
+        """The memory limit for each virtual cluster, in MiB."""
         return self._get("memory_mib")
 
     @property
@@ -153,7 +153,7 @@ class ClusterGroupLimits(Model):
 
     @property
     def storage_gib(self) -> int:
-        """The storage limit, in GiB."""
+        """The storage limit for each virtual cluster, in GiB."""
         return self._get("storage_gib")
 
 
@@ -247,7 +247,7 @@ class ClusterGroupSummary(Model):
 
 
 class ClusterGroupSummarySpec(Model):
-    """The specification in a cluster group summary. Mirrors `v1ClusterGroupSummarySpec`."""
+    """The settings of a cluster group, as shown in a summary of the group. Mirrors `v1ClusterGroupSummarySpec`."""
 
     __slots__ = ()
 

@@ -56,7 +56,7 @@ class LogRequestSpec(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster whose logs are collected."""
         return self._get("cluster_uid")
 
     @property

@@ -34,8 +34,8 @@ HostEndpointType = Literal["Ingress", "LoadBalancer"]
 
 A newer server may return other values.
 
-* `Ingress`: Exposed through an ingress.
-* `LoadBalancer`: Exposed through a load balancer.
+* `Ingress`: The host cluster exposes its virtual clusters through an ingress.
+* `LoadBalancer`: The host cluster exposes its virtual clusters through a load balancer.
 """
 
 
@@ -44,8 +44,8 @@ RoleKind = Literal["Role", "ClusterRole"]
 
 A newer server may return other values.
 
-* `Role`: A namespaced role.
-* `ClusterRole`: A cluster-wide role.
+* `Role`: A Kubernetes Role, which applies in one namespace.
+* `ClusterRole`: A Kubernetes ClusterRole, which is not tied to a namespace.
 """
 
 
@@ -68,9 +68,9 @@ class HostClusterOptions(TypedDict):
     endpoint_type: NotRequired[HostEndpointType]
     """How virtual clusters are exposed: through an ingress or a load balancer."""
     ingress_host: NotRequired[str]
-    """The ingress hostname."""
+    """The hostname of the ingress that exposes the virtual clusters."""
     ingress_port: NotRequired[int]
-    """The ingress port."""
+    """The port of the ingress that exposes the virtual clusters."""
     external_ips: NotRequired[str | Sequence[str]]
     """The external IP addresses of the load balancer."""
     external_traffic_policy: NotRequired[str]
@@ -96,17 +96,17 @@ class Location(TypedDict):
     """The geographic location of a cluster. Mirrors `v1ClusterLocation`."""
 
     country_code: NotRequired[str]
-    """The country code."""
+    """The code of the country where the cluster is located."""
     country_name: NotRequired[str]
-    """The country name."""
+    """The name of the country where the cluster is located."""
     region_code: NotRequired[str]
-    """The region code."""
+    """The code of the geographic region where the cluster is located."""
     region_name: NotRequired[str]
-    """The region name."""
+    """The name of the geographic region where the cluster is located."""
     latitude: NotRequired[float]
-    """The latitude, in degrees."""
+    """The latitude of the cluster's location, in degrees."""
     longitude: NotRequired[float]
-    """The longitude, in degrees."""
+    """The longitude of the cluster's location, in degrees."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -117,13 +117,13 @@ class NamespaceOptions(TypedDict):
     name: str
     """The namespace name, or a regular expression if `is_regex` is set."""
     is_regex: NotRequired[bool]
-    """Whether the name is a regular expression."""
+    """Whether the namespace's name is a regular expression."""
     cpu_cores: NotRequired[float]
-    """Maximum number of CPU cores."""
+    """Maximum number of CPU cores that the namespace can use."""
     memory_mib: NotRequired[float]
-    """Maximum memory, in MiB."""
+    """Maximum memory that the namespace can use, in MiB."""
     gpu_limit: NotRequired[int]
-    """Maximum number of GPUs. -1 means no limit."""
+    """Maximum number of GPUs that the namespace can use. -1 means no limit."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -149,7 +149,7 @@ class RoleBindingOptions(TypedDict):
     role_kind: NotRequired[RoleKind]
     """The kind of role: `Role` or `ClusterRole`."""
     role_name: NotRequired[str]
-    """The role's name."""
+    """The name of the Kubernetes role to grant."""
     subjects: NotRequired[Sequence[SubjectOptions | Mapping[str, Any]]]
     """The users, groups and service accounts that are granted the role."""
     extra: NotRequired[Mapping[str, Any]]

@@ -54,17 +54,17 @@ class CloudCost(Model):
 
     @property
     def compute(self) -> float:
-        """The compute cost, per hour."""
+        """The cluster's compute cost per hour."""
         return self._get("compute")
 
     @property
     def storage(self) -> float:
-        """The storage cost, per hour."""
+        """The cluster's storage cost per hour."""
         return self._get("storage")
 
     @property
     def total(self) -> float:
-        """The total cost, per hour."""
+        """The cluster's total cloud cost per hour."""
         return self._get("total")
 
 
@@ -75,27 +75,27 @@ class ClusterCoordinates(Model):
 
     @property
     def coordinates(self) -> list[float]:
-        """Latitude and longitude, in degrees."""
+        """The cluster's latitude and longitude, in degrees."""
         return self._get("coordinates")
 
     @property
     def country_code(self) -> str:
-        """The country code."""
+        """The code of the country where the cluster is located."""
         return self._get("country_code")
 
     @property
     def country_name(self) -> str:
-        """The country name."""
+        """The name of the country where the cluster is located."""
         return self._get("country_name")
 
     @property
     def region_code(self) -> str:
-        """The region code."""
+        """The code of the geographic region where the cluster is located."""
         return self._get("region_code")
 
     @property
     def region_name(self) -> str:
-        """The region name."""
+        """The name of the geographic region where the cluster is located."""
         return self._get("region_name")
 
 
@@ -106,7 +106,7 @@ class ClusterFips(Model):
 
     @property
     def mode(self) -> FipsMode | None:
-        """The level of FIPS compliance."""
+        """The cluster's level of FIPS compliance."""
         return self._get("mode")
 
 
@@ -138,12 +138,12 @@ class ClusterMetrics(Model):
 
     @property
     def cpu(self) -> ResourceMetrics | None:
-        """The CPU usage."""
+        """The cluster's CPU usage."""
         return self._get("cpu")
 
     @property
     def memory(self) -> ResourceMetrics | None:
-        """The memory usage."""
+        """The cluster's memory usage."""
         return self._get("memory")
 
 
@@ -496,7 +496,7 @@ class KubeMeta(Model):
 
     @property
     def kubernetes_version(self) -> str:
-        """The Kubernetes version."""
+        """The cluster's Kubernetes version."""
         return self._get("kubernetes_version")
 
     @property
@@ -522,7 +522,7 @@ class LifecycleStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the cluster's lifecycle status."""
         return self._get("message")
 
     @property
@@ -538,17 +538,17 @@ class NodePoolSummary(Model):
 
     @property
     def is_control_plane(self) -> bool:
-        """Whether this is the control plane pool."""
+        """Whether the node pool is the cluster's control plane."""
         return self._get("is_control_plane")
 
     @property
     def size(self) -> int:
-        """The desired number of nodes."""
+        """The desired number of nodes in the pool."""
         return self._get("size")
 
     @property
     def healthy(self) -> int:
-        """The number of healthy nodes."""
+        """The number of healthy nodes in the pool."""
         return self._get("healthy")
 
     @property
@@ -579,12 +579,12 @@ class ProfileSummary(Model):
 
     @property
     def uid(self) -> str:
-        """The UID of the profile."""
+        """The UID of the cluster profile."""
         return self._get("uid")
 
     @property
     def name(self) -> str:
-        """The name of the profile."""
+        """The name of the cluster profile."""
         return self._get("name")
 
     @property
@@ -625,12 +625,12 @@ class ResourceCost(Model):
 
     @property
     def cloud(self) -> CloudCost | None:
-        """The cloud infrastructure cost."""
+        """The cost of the cluster's cloud infrastructure."""
         return self._get("cloud")
 
     @property
     def total(self) -> float:
-        """The total cost, per hour."""
+        """The cluster's total cost per hour."""
         return self._get("total")
 
 
@@ -646,27 +646,27 @@ class ResourceMetrics(Model):
 
     @property
     def limit(self) -> float:
-        """The total of the resource limits."""
+        """The sum of the Kubernetes CPU or memory limits in the cluster."""
         return self._get("limit")
 
     @property
     def request(self) -> float:
-        """The total of the resource requests."""
+        """The sum of the Kubernetes CPU or memory requests in the cluster."""
         return self._get("request")
 
     @property
     def total(self) -> float:
-        """The total capacity."""
+        """The cluster's total CPU or memory capacity, in `unit`."""
         return self._get("total")
 
     @property
     def unit(self) -> str:
-        """The unit of the values."""
+        """The unit in which the CPU or memory figures are given."""
         return self._get("unit")
 
     @property
     def usage(self) -> float:
-        """The amount in use."""
+        """The amount of CPU or memory in use, in `unit`."""
         return self._get("usage")
 
 

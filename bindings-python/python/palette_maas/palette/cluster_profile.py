@@ -31,7 +31,7 @@ A newer server may return other values.
 
 * `cluster`: A full profile, with infrastructure layers and add-ons.
 * `infra`: An infrastructure profile, with the OS, Kubernetes, network and storage layers.
-* `add-on`: An add-on profile.
+* `add-on`: A profile that adds applications or services to a cluster.
 * `system`: A profile that Palette itself uses.
 """
 
@@ -41,10 +41,10 @@ Scope = Literal["system", "tenant", "project", "resource"]
 
 A newer server may return other values.
 
-* `system`: The whole Palette installation.
-* `tenant`: The tenant, across all of its projects.
-* `project`: A single project.
-* `resource`: Individual resources.
+* `system`: The scope that covers the whole Palette installation.
+* `tenant`: The scope that covers the tenant and all of its projects.
+* `project`: The scope that covers a single project.
+* `resource`: The scope that covers individual resources.
 """
 
 
@@ -70,7 +70,7 @@ class BulkDeletion(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the result of the bulk deletion."""
         return self._get("message")
 
 
@@ -142,7 +142,7 @@ class ClusterProfileSpec(Model):
 
     @property
     def draft(self) -> ClusterProfileTemplate | None:
-        """The unpublished draft."""
+        """The unpublished draft of the cluster profile."""
         return self._get("draft")
 
 
@@ -312,12 +312,12 @@ class DeletionFailure(Model):
 
     @property
     def name(self) -> str:
-        """The name of the resource."""
+        """The name of the resource that could not be deleted."""
         return self._get("name")
 
     @property
     def uid(self) -> str:
-        """The UID of the resource."""
+        """The UID of the resource that could not be deleted."""
         return self._get("uid")
 
 
@@ -370,7 +370,7 @@ class ManifestSpec(Model):
 
     @property
     def draft(self) -> ManifestContent | None:
-        """The unpublished draft."""
+        """The unpublished draft of the manifest."""
         return self._get("draft")
 
     @property
@@ -459,7 +459,7 @@ class ProfilePackOptions(TypedDict):
     name: str
     """The name of the pack, such as `kubernetes`."""
     registry_uid: NotRequired[str]
-    """The UID of the registry."""
+    """The UID of the registry that provides the pack."""
     tag: NotRequired[str]
     """The version tag, such as `1.30.x`. A tag can point to newer versions over time."""
     kind: NotRequired[palette.PackType]
@@ -484,12 +484,12 @@ class ProfilePacks(Model):
 
     @property
     def deprecated(self) -> float:
-        """The number of deprecated packs."""
+        """The number of deprecated packs in the profile."""
         return self._get("deprecated")
 
     @property
     def disabled(self) -> float:
-        """The number of disabled packs."""
+        """The number of disabled packs in the profile."""
         return self._get("disabled")
 
 
@@ -497,7 +497,7 @@ class Variable(TypedDict):
     """The value of a profile variable on a cluster. Mirrors `v1SpectroClusterVariable`."""
 
     name: str
-    """The name of the variable."""
+    """The name of the profile variable."""
     value: NotRequired[str]
     """The value of the variable on this cluster."""
     extra: NotRequired[Mapping[str, Any]]
@@ -749,7 +749,7 @@ class ClusterProfileHandle(Handle):
             name: The name of the pack, such as `kubernetes`.
             layer: The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
             manifests: The Kubernetes manifests attached to the pack.
-            registry_uid: The UID of the registry.
+            registry_uid: The UID of the registry that provides the pack.
             tag: The version tag, such as `1.30.x`. A tag can point to newer versions over time.
             kind: The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
             pack_uid: The UID of the pack in its registry.
@@ -1127,7 +1127,7 @@ class AsyncClusterProfileHandle(Handle):
             name: The name of the pack, such as `kubernetes`.
             layer: The profile layer that the pack provides, such as `os`, `k8s` or `cni`.
             manifests: The Kubernetes manifests attached to the pack.
-            registry_uid: The UID of the registry.
+            registry_uid: The UID of the registry that provides the pack.
             tag: The version tag, such as `1.30.x`. A tag can point to newer versions over time.
             kind: The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact.
             pack_uid: The UID of the pack in its registry.
@@ -1283,12 +1283,12 @@ class ClusterProfiles(Calls):
         Calls `POST /v1/dashboard/clusterprofiles`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only cluster profiles with exactly this name.
+            name_contains: Only cluster profiles whose name contains this text.
             version: Only profiles with exactly this version.
-            clouds: Only results for these cloud types, such as `maas`.
+            clouds: Only cluster profiles for these cloud types, such as `maas`.
             kinds: Only profiles of these types.
-            tags: Only results that have one of these tags.
+            tags: Only cluster profiles that have one of these tags.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -1484,12 +1484,12 @@ class AsyncClusterProfiles(Calls):
         Calls `POST /v1/dashboard/clusterprofiles`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only cluster profiles with exactly this name.
+            name_contains: Only cluster profiles whose name contains this text.
             version: Only profiles with exactly this version.
-            clouds: Only results for these cloud types, such as `maas`.
+            clouds: Only cluster profiles for these cloud types, such as `maas`.
             kinds: Only profiles of these types.
-            tags: Only results that have one of these tags.
+            tags: Only cluster profiles that have one of these tags.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """

@@ -17,8 +17,8 @@ ComponentUpgrades = Literal["lock", "unlock"]
 
 A newer server may return other values.
 
-* `lock`: Automatic upgrades are paused.
-* `unlock`: Automatic upgrades are enabled.
+* `lock`: Automatic upgrades of Palette's components are paused.
+* `unlock`: Automatic upgrades of Palette's components are enabled.
 """
 
 
@@ -59,7 +59,7 @@ class ClusterConfig(Model):
 
     @property
     def hyper_shift(self) -> HyperShift | None:
-        """The OpenShift or HyperShift settings."""
+        """The cluster's OpenShift or HyperShift settings."""
         return self._get("hyper_shift")
 
     @property
@@ -95,27 +95,27 @@ class ClusterLocation(Model):
 
     @property
     def country_code(self) -> str:
-        """The country code."""
+        """The code of the country where the cluster is located."""
         return self._get("country_code")
 
     @property
     def country_name(self) -> str:
-        """The country name."""
+        """The name of the country where the cluster is located."""
         return self._get("country_name")
 
     @property
     def coordinates(self) -> Coordinates | None:
-        """The latitude and longitude."""
+        """The cluster's latitude and longitude."""
         return self._get("coordinates")
 
     @property
     def region_code(self) -> str:
-        """The region code."""
+        """The code of the geographic region where the cluster is located."""
         return self._get("region_code")
 
     @property
     def region_name(self) -> str:
-        """The region name."""
+        """The name of the geographic region where the cluster is located."""
         return self._get("region_name")
 
 
@@ -147,7 +147,7 @@ class ClusterSettings(TypedDict):
     host_cluster: NotRequired[palette.HostClusterOptions | Mapping[str, Any]]
     """The settings for hosting virtual clusters on this cluster."""
     hyper_shift: NotRequired[palette.HyperShiftOptions | Mapping[str, Any]]
-    """The OpenShift or HyperShift settings."""
+    """The cluster's OpenShift or HyperShift settings."""
     pause: NotRequired[bool]
     """Whether Palette's management of the cluster is paused."""
     location: NotRequired[palette.Location | Mapping[str, Any]]
@@ -155,9 +155,9 @@ class ClusterSettings(TypedDict):
     os_patch_policy: NotRequired[palette.OsPatchPolicy | Mapping[str, Any]]
     """The OS patching schedule for the nodes."""
     namespaces: NotRequired[Sequence[palette.NamespaceOptions | Mapping[str, Any]]]
-    """The resource quotas for namespaces."""
+    """The resource quotas for the cluster's namespaces."""
     rbacs: NotRequired[Sequence[palette.RbacOptions | Mapping[str, Any]]]
-    """The Kubernetes role bindings."""
+    """The cluster's Kubernetes role bindings."""
     timezone: NotRequired[str]
     """The time zone, such as `Europe/Berlin`."""
     update_worker_pools_in_parallel: NotRequired[bool]
@@ -173,12 +173,12 @@ class Coordinates(Model):
 
     @property
     def latitude(self) -> float:
-        """The latitude, in degrees."""
+        """The latitude of the cluster's location, in degrees."""
         return self._get("latitude")
 
     @property
     def longitude(self) -> float:
-        """The longitude, in degrees."""
+        """The longitude of the cluster's location, in degrees."""
         return self._get("longitude")
 
 
@@ -236,12 +236,12 @@ class HostClusterEndpointConfig(Model):
 
     @property
     def ingress(self) -> Ingress | None:
-        """The ingress settings."""
+        """The settings of the ingress that exposes virtual clusters."""
         return self._get("ingress")
 
     @property
     def load_balancer(self) -> LoadBalancer | None:
-        """The load balancer settings."""
+        """The settings of the load balancer that exposes virtual clusters."""
         return self._get("load_balancer")
 
 
@@ -305,12 +305,12 @@ class Ingress(Model):
 
     @property
     def host(self) -> str:
-        """The ingress hostname."""
+        """The hostname of the ingress that exposes virtual clusters."""
         return self._get("host")
 
     @property
     def port(self) -> int:
-        """The ingress port."""
+        """The port of the ingress that exposes virtual clusters."""
         return self._get("port")
 
 

@@ -20,8 +20,8 @@ AssignStrategy = Literal["all", "cluster"]
 
 A newer server may return other values.
 
-* `all`: All clusters share one value.
-* `cluster`: Each cluster has its own value.
+* `all`: All of the template's clusters use the same value for the variable.
+* `cluster`: Each of the template's clusters has its own value for the variable.
 """
 
 
@@ -138,7 +138,7 @@ class ClusterTemplateStatus(Model):
 
     @property
     def maintenance(self) -> TemplateMaintenance | None:
-        """The next maintenance window."""
+        """The template's next maintenance window."""
         return self._get("maintenance")
 
     @property
@@ -179,7 +179,7 @@ class ClusterTemplateSummary(Model):
 
 
 class ClusterTemplateSummarySpec(Model):
-    """The specification in a cluster template summary. Mirrors `v1ClusterTemplateSummarySpec`."""
+    """The settings of a cluster template, as shown in a summary of the template. Mirrors `v1ClusterTemplateSummarySpec`."""
 
     __slots__ = ()
 
@@ -214,7 +214,7 @@ class ProfileClusterValues(TypedDict):
     """The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`."""
 
     uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | TemplateProfile
-    """The UID of the profile."""
+    """The UID of the cluster profile."""
     variables: NotRequired[Sequence[VariableClusterValues | Mapping[str, Any]]]
     """The variables of the profile."""
     extra: NotRequired[Mapping[str, Any]]
@@ -228,12 +228,12 @@ class TemplateCluster(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of a cluster that uses the template."""
         return self._get("cluster_uid")
 
     @property
     def name(self) -> str:
-        """The name of the cluster."""
+        """The name of a cluster that uses the template."""
         return self._get("name")
 
 
@@ -244,17 +244,17 @@ class TemplateClusterName(Model):
 
     @property
     def name(self) -> str:
-        """The name of the cluster."""
+        """The name of a cluster that uses the template."""
         return self._get("name")
 
     @property
     def project_uid(self) -> str:
-        """The UID of the project."""
+        """The UID of the cluster's project."""
         return self._get("project_uid")
 
     @property
     def uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of a cluster that uses the template."""
         return self._get("uid")
 
 
@@ -265,12 +265,12 @@ class TemplateClusterValue(Model):
 
     @property
     def uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster that the variable's value applies to."""
         return self._get("uid")
 
     @property
     def value(self) -> str:
-        """The value of the variable."""
+        """The variable's value for this cluster."""
         return self._get("value")
 
 
@@ -302,7 +302,7 @@ class TemplatePolicy(Model):
 
     @property
     def uid(self) -> str:
-        """The UID of the policy."""
+        """The UID of the policy that the template uses."""
         return self._get("uid")
 
 
@@ -312,7 +312,7 @@ class TemplatePolicyOptions(TypedDict):
     kind: NotRequired[str]
     """The kind of policy: `maintenance`."""
     uid: str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy
-    """The UID of the policy."""
+    """The UID of the policy that the template uses."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -324,7 +324,7 @@ class TemplateProfile(Model):
 
     @property
     def uid(self) -> str:
-        """The UID of the profile."""
+        """The UID of the cluster profile."""
         return self._get("uid")
 
     @property
@@ -337,7 +337,7 @@ class TemplateProfileOptions(TypedDict):
     """A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`."""
 
     uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | TemplateProfile
-    """The UID of the profile."""
+    """The UID of the cluster profile."""
     variables: NotRequired[Sequence[TemplateVariableOptions | Mapping[str, Any]]]
     """The variables of the profile."""
     extra: NotRequired[Mapping[str, Any]]
@@ -380,9 +380,9 @@ class TemplateValueOptions(TypedDict):
     """The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | TemplateClusterName | palette.WorkspaceCluster
-    """The UID of the cluster."""
+    """The UID of the cluster that the variable's value applies to."""
     value: str
-    """The value of the variable."""
+    """The variable's value for this cluster."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -399,7 +399,7 @@ class TemplateVariable(Model):
 
     @property
     def clusters(self) -> list[TemplateClusterValue]:
-        """The value for each cluster."""
+        """The variable's value for each cluster."""
         return self._get("clusters")
 
     @property
@@ -419,7 +419,7 @@ class TemplateVariableOptions(TypedDict):
     assign_strategy: NotRequired[AssignStrategy]
     """Whether all clusters share one value or each cluster has its own."""
     clusters: NotRequired[Sequence[TemplateValueOptions | Mapping[str, Any]]]
-    """The value for each cluster."""
+    """The variable's value for each cluster."""
     name: str
     """The name of the variable."""
     value: NotRequired[str]
@@ -448,7 +448,7 @@ class VariableClusterValues(TypedDict):
     """The per-cluster values for one variable. Mirrors `v1ClusterTemplateVariableClusterMapping`."""
 
     clusters: NotRequired[Sequence[TemplateValueOptions | Mapping[str, Any]]]
-    """The value for each cluster."""
+    """The variable's value for each cluster."""
     name: str
     """The name of the variable."""
     extra: NotRequired[Mapping[str, Any]]
@@ -478,12 +478,12 @@ class ClusterTemplates(Calls):
         Calls `POST /v1/dashboard/clusterTemplates`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
-            clouds: Only results for these cloud types, such as `maas`.
+            name: Only cluster templates with exactly this name.
+            name_contains: Only cluster templates whose name contains this text.
+            clouds: Only cluster templates for these cloud types, such as `maas`.
             policy_uid: Only templates that use the policy with this UID.
             project_uid: Only templates in the project with this UID.
-            tags: Only results that have one of these tags.
+            tags: Only cluster templates that have one of these tags.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -723,12 +723,12 @@ class AsyncClusterTemplates(Calls):
         Calls `POST /v1/dashboard/clusterTemplates`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
-            clouds: Only results for these cloud types, such as `maas`.
+            name: Only cluster templates with exactly this name.
+            name_contains: Only cluster templates whose name contains this text.
+            clouds: Only cluster templates for these cloud types, such as `maas`.
             policy_uid: Only templates that use the policy with this UID.
             project_uid: Only templates in the project with this UID.
-            tags: Only results that have one of these tags.
+            tags: Only cluster templates that have one of these tags.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """

@@ -23,5 +23,5 @@ class ClusterProblem(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable description of the problem with the cluster."""
         return self._get("message")

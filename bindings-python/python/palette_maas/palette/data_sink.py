@@ -17,7 +17,7 @@ AuditSinkType = Literal["cloudwatch"]
 
 A newer server may return other values.
 
-* `cloudwatch`: AWS CloudWatch.
+* `cloudwatch`: Sends audit logs to AWS CloudWatch.
 """
 
 
@@ -33,7 +33,7 @@ class AuditSink(Model):
 
     @property
     def kind(self) -> AuditSinkType | None:
-        """The type of the destination."""
+        """The type of service that receives the audit logs."""
         return self._get("kind")
 
     @other_name
@@ -49,22 +49,22 @@ class CloudWatch(Model):
 
     @property
     def credentials(self) -> palette.AwsAccount | None:
-        """The AWS credentials."""
+        """The AWS credentials for writing to CloudWatch."""
         return self._get("credentials")
 
     @property
     def group(self) -> str:
-        """The CloudWatch log group."""
+        """The CloudWatch log group that receives the audit logs."""
         return self._get("group")
 
     @property
     def region(self) -> str:
-        """The AWS region."""
+        """The AWS region of the CloudWatch log group."""
         return self._get("region")
 
     @property
     def stream(self) -> str:
-        """The CloudWatch log stream."""
+        """The CloudWatch log stream that receives the audit logs."""
         return self._get("stream")
 
 
@@ -72,13 +72,13 @@ class CloudWatchOptions(TypedDict):
     """An AWS CloudWatch log group and stream, with the credentials to write to it. Mirrors `v1CloudWatch`."""
 
     credentials: palette.AwsCredentials | Mapping[str, Any]
-    """The AWS credentials."""
+    """The AWS credentials for writing to CloudWatch."""
     group: str
-    """The CloudWatch log group."""
+    """The CloudWatch log group that receives the audit logs."""
     region: str
-    """The AWS region."""
+    """The AWS region of the CloudWatch log group."""
     stream: NotRequired[str]
-    """The CloudWatch log stream."""
+    """The CloudWatch log stream that receives the audit logs."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 

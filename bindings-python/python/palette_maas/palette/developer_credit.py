@@ -13,20 +13,20 @@ class DeveloperCredit(Model):
 
     @property
     def cpu(self) -> float:
-        """Maximum number of CPU cores."""
+        """Maximum number of CPU cores for a developer's virtual clusters."""
         return self._get("cpu")
 
     @property
     def memory_gib(self) -> float:
-        """Maximum memory, in GiB."""
+        """Maximum memory for a developer's virtual clusters, in GiB."""
         return self._get("memory_gib")
 
     @property
     def storage_gib(self) -> int:
-        """Maximum storage, in GiB."""
+        """Maximum storage for a developer's virtual clusters, in GiB."""
         return self._get("storage_gib")
 
     @property
     def virtual_clusters_limit(self) -> float:
-        """Maximum number of virtual clusters."""
+        """Maximum number of virtual clusters for each developer."""
         return self._get("virtual_clusters_limit")

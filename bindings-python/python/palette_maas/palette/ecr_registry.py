@@ -65,12 +65,12 @@ class EcrRegistrySpec(Model):
 
     @property
     def credentials(self) -> palette.AwsAccount | None:
-        """The AWS credentials."""
+        """The AWS credentials for accessing the ECR registry."""
         return self._get("credentials")
 
     @property
     def default_region(self) -> str:
-        """The default AWS region."""
+        """The default AWS region of the ECR registry."""
         return self._get("default_region")
 
     @property
@@ -162,8 +162,8 @@ class EcrRegistries(Calls):
             endpoint: The endpoint URL of the registry.
             base_content_path: The path of the registry's content, relative to the base path.
             contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
-            credentials: The AWS credentials.
-            default_region: The default AWS region.
+            credentials: The AWS credentials for accessing the ECR registry.
+            default_region: The default AWS region of the ECR registry.
             is_private: Whether the registry requires authentication.
             is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
             provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
@@ -230,8 +230,8 @@ class EcrRegistries(Calls):
             labels: The labels of the ECR registry. The Palette console shows them as tags.
             base_content_path: The path of the registry's content, relative to the base path.
             contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
-            credentials: The AWS credentials.
-            default_region: The default AWS region.
+            credentials: The AWS credentials for accessing the ECR registry.
+            default_region: The default AWS region of the ECR registry.
             is_private: Whether the registry requires authentication.
             is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
             provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
@@ -302,8 +302,8 @@ class EcrRegistries(Calls):
             labels: The labels of the ECR registry. The Palette console shows them as tags.
             base_content_path: The path of the registry's content, relative to the base path.
             contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
-            credentials: The AWS credentials.
-            default_region: The default AWS region.
+            credentials: The AWS credentials for accessing the ECR registry.
+            default_region: The default AWS region of the ECR registry.
             is_private: Whether the registry requires authentication.
             is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
             provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
@@ -482,8 +482,8 @@ class AsyncEcrRegistries(Calls):
             endpoint: The endpoint URL of the registry.
             base_content_path: The path of the registry's content, relative to the base path.
             contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
-            credentials: The AWS credentials.
-            default_region: The default AWS region.
+            credentials: The AWS credentials for accessing the ECR registry.
+            default_region: The default AWS region of the ECR registry.
             is_private: Whether the registry requires authentication.
             is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
             provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
@@ -550,8 +550,8 @@ class AsyncEcrRegistries(Calls):
             labels: The labels of the ECR registry. The Palette console shows them as tags.
             base_content_path: The path of the registry's content, relative to the base path.
             contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
-            credentials: The AWS credentials.
-            default_region: The default AWS region.
+            credentials: The AWS credentials for accessing the ECR registry.
+            default_region: The default AWS region of the ECR registry.
             is_private: Whether the registry requires authentication.
             is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
             provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.
@@ -622,8 +622,8 @@ class AsyncEcrRegistries(Calls):
             labels: The labels of the ECR registry. The Palette console shows them as tags.
             base_content_path: The path of the registry's content, relative to the base path.
             contains_spectro_manifest: Whether the registry contains the manifest of Spectro Cloud's packs.
-            credentials: The AWS credentials.
-            default_region: The default AWS region.
+            credentials: The AWS credentials for accessing the ECR registry.
+            default_region: The default AWS region of the ECR registry.
             is_private: Whether the registry requires authentication.
             is_sync_supported: Whether Palette synchronizes (indexes) the registry's packs.
             provider_type: The type of content in the registry: Helm charts, packs or Zarf packages.

@@ -19,7 +19,7 @@ class Event(Model):
 
     @property
     def severity(self) -> str:
-        """The severity, as a free-form string."""
+        """The event's severity, as a free-form string."""
         return self._get("severity")
 
     @property
@@ -29,7 +29,7 @@ class Event(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable description of the event."""
         return self._get("message")
 
     @property

@@ -13,12 +13,12 @@ class Actor(Model):
 
     @property
     def actor_type(self) -> str:
-        """The type of actor: `user` or `system`."""
+        """The type of actor that started the operation: `user` or `system`."""
         return self._get("actor_type")
 
     @property
     def uid(self) -> str:
-        """The UID of the actor."""
+        """The UID of the user or service that started the operation."""
         return self._get("uid")
 
 

@@ -12,8 +12,8 @@ NonFipsMode = Literal["nonFipsEnabled", "nonFipsDisabled"]
 
 A newer server may return other values.
 
-* `nonFipsEnabled`: Non-FIPS use is allowed.
-* `nonFipsDisabled`: Non-FIPS use is not allowed.
+* `nonFipsEnabled`: Components that are not FIPS-compliant are allowed.
+* `nonFipsDisabled`: Components that are not FIPS-compliant are not allowed.
 """
 
 
@@ -45,5 +45,5 @@ class NonFipsSetting(Model):
 
     @property
     def mode(self) -> NonFipsMode | None:
-        """Whether non-FIPS use is allowed."""
+        """Whether components that are not FIPS-compliant are allowed."""
         return self._get("mode")

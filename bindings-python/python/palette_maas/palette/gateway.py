@@ -337,7 +337,7 @@ class GatewayHandle(Handle):
         Calls `POST /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The MAAS DNS domain.
+            domain: The MAAS DNS domain of the gateway's machines.
             size: The number of nodes: 1 or 3. A gateway can scale up but not down.
             enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
             ntp_servers: NTP servers that override those in the OS image.
@@ -410,7 +410,7 @@ class GatewayHandle(Handle):
         Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The MAAS DNS domain.
+            domain: The MAAS DNS domain of the gateway's machines.
             size: The number of nodes: 1 or 3. A gateway can scale up but not down.
             enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
             ntp_servers: NTP servers that override those in the OS image.
@@ -733,7 +733,7 @@ class AsyncGatewayHandle(Handle):
         Calls `POST /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The MAAS DNS domain.
+            domain: The MAAS DNS domain of the gateway's machines.
             size: The number of nodes: 1 or 3. A gateway can scale up but not down.
             enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
             ntp_servers: NTP servers that override those in the OS image.
@@ -806,7 +806,7 @@ class AsyncGatewayHandle(Handle):
         Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 
         Args:
-            domain: The MAAS DNS domain.
+            domain: The MAAS DNS domain of the gateway's machines.
             size: The number of nodes: 1 or 3. A gateway can scale up but not down.
             enable_lxd_vm: Whether to set up the nodes as hosts for LXD virtual machines.
             ntp_servers: NTP servers that override those in the OS image.

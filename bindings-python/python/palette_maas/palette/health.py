@@ -20,7 +20,7 @@ class Health(Model):
 
     @property
     def conditions(self) -> list[HealthCondition]:
-        """The problems that affect health."""
+        """The problems that affect the cluster's health."""
         return self._get("conditions")
 
     @property
@@ -41,12 +41,12 @@ class HealthCondition(Model):
 
     @property
     def kind(self) -> str:
-        """The type of the problem."""
+        """The type of the health problem."""
         return self._get("kind")
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable description of the health problem."""
         return self._get("message")
 
     @property

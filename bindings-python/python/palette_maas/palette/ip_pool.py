@@ -55,7 +55,7 @@ class IpPoolSpec(Model):
 
     @property
     def gateway_uid(self) -> str:
-        """The UID of the gateway."""
+        """The UID of the Private Cloud Gateway that owns the IP pool."""
         return self._get("gateway_uid")
 
     @property
@@ -71,7 +71,7 @@ class IpPoolStatus(Model):
 
     @property
     def allotted_ips(self) -> list[str]:
-        """The IP addresses that are allocated."""
+        """The IP addresses that are allocated from the IP pool."""
         return self._get("allotted_ips")
 
     @property
@@ -81,7 +81,7 @@ class IpPoolStatus(Model):
 
     @property
     def available_ips(self) -> list[str]:
-        """The IP addresses that are available."""
+        """The IP addresses that are still available in the IP pool."""
         return self._get("available_ips")
 
     @property

@@ -78,7 +78,7 @@ class MachineAddress(Model):
 
     @property
     def address(self) -> str:
-        """The IP address."""
+        """An IP address of the machine."""
         return self._get("address")
 
     @property
@@ -104,7 +104,7 @@ class MachineHealth(Model):
 
     @property
     def conditions(self) -> list[MachineHealthCondition]:
-        """The node's conditions."""
+        """The Kubernetes conditions of the node."""
         return self._get("conditions")
 
     @property
@@ -135,7 +135,7 @@ class MachineHealthCondition(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the node's health condition."""
         return self._get("message")
 
     @other_name
@@ -151,7 +151,7 @@ class MachineNic(Model):
 
     @property
     def index(self) -> int:
-        """The index of the interface."""
+        """The index of the machine's network interface."""
         return self._get("index")
 
     @property
@@ -234,7 +234,7 @@ class MaintenanceStatus(Model):
 
     @property
     def action(self) -> str:
-        """The operation: `cordon` or `uncordon`."""
+        """The maintenance operation on the node: `cordon` or `uncordon`."""
         return self._get("action")
 
     @property
@@ -244,7 +244,7 @@ class MaintenanceStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the node's maintenance status."""
         return self._get("message")
 
 
@@ -255,5 +255,5 @@ class PoolMachines(Model):
 
     @property
     def uids(self) -> list[str]:
-        """The UIDs of the machines."""
+        """The UIDs of the machines in the node pool."""
         return self._get("uids")

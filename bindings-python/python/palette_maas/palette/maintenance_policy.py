@@ -179,9 +179,9 @@ class MaintenancePolicies(Calls):
         Calls `POST /v1/dashboard/spcPolicies`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
-            tags: Only results that have one of these tags.
+            name: Only maintenance policies with exactly this name.
+            name_contains: Only maintenance policies whose name contains this text.
+            tags: Only maintenance policies that have one of these tags.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -318,9 +318,9 @@ class AsyncMaintenancePolicies(Calls):
         Calls `POST /v1/dashboard/spcPolicies`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
-            tags: Only results that have one of these tags.
+            name: Only maintenance policies with exactly this name.
+            name_contains: Only maintenance policies whose name contains this text.
+            tags: Only maintenance policies that have one of these tags.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """

@@ -34,7 +34,7 @@ class Condition(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the status condition."""
         return self._get("message")
 
     @property

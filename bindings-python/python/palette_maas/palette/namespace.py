@@ -19,7 +19,7 @@ class GpuLimit(Model):
 
     @property
     def provider(self) -> str:
-        """The GPU vendor."""
+        """The vendor of the GPUs that the limit applies to."""
         return self._get("provider")
 
 
@@ -79,17 +79,17 @@ class NamespaceResources(Model):
 
     @property
     def cpu_cores(self) -> float:
-        """Maximum number of CPU cores."""
+        """Maximum number of CPU cores that the namespace can use."""
         return self._get("cpu_cores")
 
     @property
     def gpu(self) -> GpuLimit | None:
-        """The GPU limit."""
+        """The limit on the GPUs that the namespace can use."""
         return self._get("gpu")
 
     @property
     def memory_mib(self) -> float:
-        """Maximum memory, in MiB."""
+        """Maximum memory that the namespace can use, in MiB."""
         return self._get("memory_mib")
 
 
@@ -110,5 +110,5 @@ class NamespaceSpec(Model):
 
     @property
     def resources(self) -> NamespaceResources | None:
-        """The CPU, memory and GPU limits."""
+        """The namespace's CPU, memory and GPU limits."""
         return self._get("resources")

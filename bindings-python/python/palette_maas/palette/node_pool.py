@@ -64,17 +64,17 @@ class InstanceType(Model):
 
     @property
     def min_cpu(self) -> int | None:
-        """Minimum number of CPU cores."""
+        """Minimum number of CPU cores in each machine."""
         return self._get("min_cpu")
 
     @property
     def min_memory_mib(self) -> int | None:
-        """Minimum memory, in MiB."""
+        """Minimum memory of each machine, in MiB."""
         return self._get("min_memory_mib")
 
     @property
     def min_disk_gib(self) -> int | None:
-        """Minimum disk size, in GiB."""
+        """Minimum disk size of each machine, in GiB."""
         return self._get("min_disk_gib")
 
 
@@ -95,7 +95,7 @@ class NetworkAddresses(Model):
 
     @property
     def pools(self) -> list[palette.IpRange]:
-        """The IP address ranges."""
+        """The IP address ranges of the pool's network."""
         return self._get("pools")
 
     @property
@@ -123,7 +123,7 @@ class NodePool(_by_hand.NodePool):
 
     @property
     def size(self) -> int:
-        """The desired number of nodes."""
+        """The desired number of nodes in the pool."""
         return self._get("size")
 
     @property
@@ -183,7 +183,7 @@ class NodePool(_by_hand.NodePool):
 
     @property
     def update_strategy(self) -> UpdateStrategy | None:
-        """The rolling update strategy."""
+        """The pool's rolling update strategy."""
         return self._get("update_strategy")
 
     @property
@@ -244,7 +244,7 @@ class NodePoolNetwork(Model):
 
     @property
     def network_name(self) -> str:
-        """The network's name."""
+        """The name of the network that the pool's nodes use."""
         return self._get("network_name")
 
     @property
@@ -259,7 +259,7 @@ class NodePoolNetwork(Model):
 
     @property
     def ip_pool(self) -> NetworkAddresses | None:
-        """The address ranges and network settings."""
+        """The IP address ranges and network settings for the pool's nodes."""
         return self._get("ip_pool")
 
 
@@ -267,7 +267,7 @@ class NodePoolNetworkOptions(TypedDict):
     """The network settings of a node pool with static IP addresses. Mirrors `v1MaasNetworkConfigEntity`."""
 
     name: str
-    """The network's name."""
+    """The name of the network that the pool's nodes use."""
     ip_pool_uid: NotRequired[str]
     """The UID of the gateway's IP pool that provides the addresses."""
     static_ip: NotRequired[bool]
@@ -288,7 +288,7 @@ class NodePoolOptions(TypedDict):
     name: str
     """The name of the node pool. Unique within the cluster."""
     size: NotRequired[int]
-    """The number of nodes. Required."""
+    """The number of nodes in the pool. Required."""
     min_size: NotRequired[int]
     """Minimum number of nodes when autoscaling."""
     max_size: NotRequired[int]
@@ -406,7 +406,7 @@ class UpdateStrategy(Model):
 
     @property
     def kind(self) -> UpdateStrategyType | None:
-        """The strategy: Expand First, Contract First or custom."""
+        """The rolling update strategy: Expand First, Contract First or custom."""
         return self._get("kind")
 
     @property
@@ -504,7 +504,7 @@ class NodePoolHandle(Handle):
         Args:
             name: The name of the node pool. Unique within the cluster.
             resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
-            size: The number of nodes. Required.
+            size: The number of nodes in the pool. Required.
             min_size: Minimum number of nodes when autoscaling.
             max_size: Maximum number of nodes when autoscaling.
             control_plane: Whether this is the control plane pool.
@@ -818,7 +818,7 @@ class AsyncNodePoolHandle(Handle):
         Args:
             name: The name of the node pool. Unique within the cluster.
             resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
-            size: The number of nodes. Required.
+            size: The number of nodes in the pool. Required.
             min_size: Minimum number of nodes when autoscaling.
             max_size: Maximum number of nodes when autoscaling.
             control_plane: Whether this is the control plane pool.

@@ -24,11 +24,11 @@ NotificationActionType = Literal[
 
 A newer server may return other values.
 
-* `NotifyActionPacksUpdate`: Update the packs.
-* `NotifyActionClusterProfileUpdate`: Update a cluster profile.
-* `NotifyActionPackRegistryUpdate`: Synchronize a pack registry.
-* `NotifyActionClusterUpdate`: Update a cluster.
-* `NotifyActionNone`: No action is needed.
+* `NotifyActionPacksUpdate`: The notification asks you to update packs.
+* `NotifyActionClusterProfileUpdate`: The notification asks you to update a cluster profile.
+* `NotifyActionPackRegistryUpdate`: The notification asks you to synchronize a pack registry.
+* `NotifyActionClusterUpdate`: The notification asks you to update a cluster.
+* `NotifyActionNone`: The notification needs no action.
 """
 
 
@@ -70,7 +70,7 @@ class Notification(Model):
 
     @property
     def kind(self) -> NotificationType | None:
-        """The subject of the notification."""
+        """The type of update that the notification announces."""
         return self._get("kind")
 
     @other_name

@@ -36,7 +36,7 @@ A newer server may return other values.
 * `spectro`: A pack in Palette's native format.
 * `helm`: A Helm chart.
 * `manifest`: A set of raw Kubernetes manifests.
-* `oci`: An OCI artifact.
+* `oci`: A pack that is stored as an OCI artifact.
 """
 
 
@@ -167,7 +167,7 @@ class Pack(Model):
 
     @property
     def addon_sub_type(self) -> str:
-        """The add-on subcategory."""
+        """The subcategory of an add-on pack."""
         return self._get("addon_sub_type")
 
     @property
@@ -208,7 +208,7 @@ class PackDependency(Model):
 
     @property
     def name(self) -> str:
-        """The name of the dependency."""
+        """The name of the pack that is required as a dependency."""
         return self._get("name")
 
     @property
@@ -260,7 +260,7 @@ class PackFamilySpec(Model):
 
     @property
     def addon_sub_type(self) -> str:
-        """The add-on subcategory."""
+        """The subcategory of an add-on pack."""
         return self._get("addon_sub_type")
 
     @property
@@ -316,7 +316,7 @@ class PackField(Model):
 
     @property
     def format(self) -> str:
-        """The expected format of the value."""
+        """The expected format of the pack field's value."""
         return self._get("format")
 
     @property
@@ -326,12 +326,12 @@ class PackField(Model):
 
     @property
     def list_options(self) -> list[str]:
-        """The allowed values."""
+        """The values that the pack field allows."""
         return self._get("list_options")
 
     @property
     def name(self) -> str:
-        """The name of the field."""
+        """The name of the pack field."""
         return self._get("name")
 
     @property
@@ -341,17 +341,17 @@ class PackField(Model):
 
     @property
     def regex(self) -> str:
-        """A regular expression that the value must match."""
+        """A regular expression that the pack field's value must match."""
         return self._get("regex")
 
     @property
     def required(self) -> bool:
-        """Whether a value is required."""
+        """Whether the pack field requires a value."""
         return self._get("required")
 
     @property
     def kind(self) -> str:
-        """The data type of the value."""
+        """The data type of the pack field's value."""
         return self._get("kind")
 
     @other_name
@@ -387,7 +387,7 @@ class PackInRegistry(Model):
 
     @property
     def name(self) -> str:
-        """The registry's name."""
+        """The name of the registry that provides the pack."""
         return self._get("name")
 
     @property
@@ -397,7 +397,7 @@ class PackInRegistry(Model):
 
     @property
     def uid(self) -> str:
-        """The UID of the registry."""
+        """The UID of the registry that provides the pack."""
         return self._get("uid")
 
 
@@ -445,7 +445,7 @@ class PackParameter(Model):
 
     @property
     def list_options(self) -> list[str]:
-        """The allowed values."""
+        """The values that the pack parameter allows."""
         return self._get("list_options")
 
     @property
@@ -506,7 +506,7 @@ class PackParameterChoice(Model):
 
     @property
     def description(self) -> str:
-        """A description of the choice."""
+        """A description of this choice for the pack parameter."""
         return self._get("description")
 
     @property
@@ -553,7 +553,7 @@ class PackPreset(Model):
 
     @property
     def name(self) -> str:
-        """The name of the preset."""
+        """The name of the pack preset."""
         return self._get("name")
 
     @property
@@ -584,7 +584,7 @@ class PackReference(Model):
 
     @property
     def registry_uid(self) -> str:
-        """The UID of the registry."""
+        """The UID of the registry that provides the pack."""
         return self._get("registry_uid")
 
     @property
@@ -610,7 +610,7 @@ class PackTag(Model):
 
     @property
     def pack_uid(self) -> str:
-        """The UID of the pack."""
+        """The UID of the pack version that the tag refers to."""
         return self._get("pack_uid")
 
     @property
@@ -620,7 +620,7 @@ class PackTag(Model):
 
     @property
     def tag(self) -> str:
-        """The version tag."""
+        """The pack's version tag."""
         return self._get("tag")
 
     @property
@@ -739,7 +739,7 @@ class PackVersions(Model):
 
     @property
     def addon_sub_type(self) -> str:
-        """The add-on subcategory."""
+        """The subcategory of an add-on pack."""
         return self._get("addon_sub_type")
 
     @property
@@ -779,7 +779,7 @@ class PackVersions(Model):
 
     @property
     def registry_uid(self) -> str:
-        """The UID of the registry."""
+        """The UID of the registry that provides the pack."""
         return self._get("registry_uid")
 
     @property
@@ -846,12 +846,12 @@ class Packs(Calls):
         Calls `POST /v1/packs/search`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only packs with exactly this name.
+            name_contains: Only packs whose name contains this text.
             display_name_contains: Only packs whose display name contains this text.
             layers: Only packs for these layers.
             kinds: Only packs of these types, such as Helm charts.
-            clouds: Only results for these cloud types, such as `maas`.
+            clouds: Only packs for these cloud types, such as `maas`.
             registry_uids: Only packs in the registries with these UIDs.
             addon_types: Only add-ons in these categories, such as `monitoring`.
             addon_sub_types: Only add-ons in these subcategories.
@@ -923,7 +923,7 @@ class Packs(Calls):
 
         Args:
             cloud: Only versions for this cloud type, such as `maas`.
-            layer: Only versions for this layer.
+            layer: Only pack versions for this profile layer.
             states: Only versions in these states, separated by commas.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -999,12 +999,12 @@ class AsyncPacks(Calls):
         Calls `POST /v1/packs/search`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only packs with exactly this name.
+            name_contains: Only packs whose name contains this text.
             display_name_contains: Only packs whose display name contains this text.
             layers: Only packs for these layers.
             kinds: Only packs of these types, such as Helm charts.
-            clouds: Only results for these cloud types, such as `maas`.
+            clouds: Only packs for these cloud types, such as `maas`.
             registry_uids: Only packs in the registries with these UIDs.
             addon_types: Only add-ons in these categories, such as `monitoring`.
             addon_sub_types: Only add-ons in these subcategories.
@@ -1076,7 +1076,7 @@ class AsyncPacks(Calls):
 
         Args:
             cloud: Only versions for this cloud type, such as `maas`.
-            layer: Only versions for this layer.
+            layer: Only pack versions for this profile layer.
             states: Only versions in these states, separated by commas.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

@@ -44,22 +44,22 @@ class PasswordPolicy(Model):
 
     @property
     def min_uppercase(self) -> int:
-        """Minimum number of uppercase letters."""
+        """Minimum number of uppercase letters in a password."""
         return self._get("min_uppercase")
 
     @property
     def min_lowercase(self) -> int:
-        """Minimum number of lowercase letters."""
+        """Minimum number of lowercase letters in a password."""
         return self._get("min_lowercase")
 
     @property
     def min_digits(self) -> int:
-        """Minimum number of digits."""
+        """Minimum number of digits in a password."""
         return self._get("min_digits")
 
     @property
     def min_special(self) -> int:
-        """Minimum number of special characters."""
+        """Minimum number of special characters in a password."""
         return self._get("min_special")
 
     @property

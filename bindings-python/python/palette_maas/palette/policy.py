@@ -15,9 +15,9 @@ ClusterResourceMode = Literal["Always", "Auto", "Never"]
 
 A newer server may return other values.
 
-* `Always`: Include all cluster-scoped resources.
+* `Always`: Include all cluster-scoped Kubernetes resources.
 * `Auto`: Include only the cluster-scoped resources that the selected namespaces refer to.
-* `Never`: Include no cluster-scoped resources.
+* `Never`: Include no cluster-scoped Kubernetes resources.
 """
 
 

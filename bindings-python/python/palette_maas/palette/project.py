@@ -36,7 +36,7 @@ class AlertChannel(Model):
 
     @property
     def alert_all_users(self) -> bool:
-        """Whether all users are notified."""
+        """Whether the alert channel notifies all users."""
         return self._get("alert_all_users")
 
     @property
@@ -51,12 +51,12 @@ class AlertChannel(Model):
 
     @property
     def identifiers(self) -> list[str]:
-        """The recipients, such as email addresses."""
+        """The recipients of the alert, such as email addresses."""
         return self._get("identifiers")
 
     @property
     def is_active(self) -> bool:
-        """Whether the channel is active."""
+        """Whether the alert channel is active."""
         return self._get("is_active")
 
     @property
@@ -97,12 +97,12 @@ class AlertRequest(Model):
 
     @property
     def method(self) -> str:
-        """The HTTP method."""
+        """The HTTP method used to call the alert webhook."""
         return self._get("method")
 
     @property
     def url(self) -> str:
-        """The webhook URL."""
+        """The URL of the webhook that receives the alerts."""
         return self._get("url")
 
 
@@ -118,12 +118,12 @@ class AlertStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the alert's delivery."""
         return self._get("message")
 
     @property
     def time(self) -> datetime | None:
-        """When delivery was attempted."""
+        """When Palette tried to deliver the alert."""
         return self._get("time")
 
 
@@ -155,12 +155,12 @@ class ProjectCleanUp(Model):
 
     @property
     def cleaned_resources(self) -> list[str]:
-        """The resources that have been deleted so far."""
+        """The resources that the project's cleanup has deleted so far."""
         return self._get("cleaned_resources")
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the project's cleanup."""
         return self._get("message")
 
     @property
@@ -249,7 +249,7 @@ class TeamRoles(Model):
 
     @property
     def roles(self) -> list[str]:
-        """The UIDs of the roles."""
+        """The UIDs of the team's roles in the project."""
         return self._get("roles")
 
     @property
@@ -262,7 +262,7 @@ class TeamRolesOptions(TypedDict):
     """The roles of a team in a project. Mirrors `v1TeamRoleMap`."""
 
     roles: NotRequired[str | Sequence[str]]
-    """The UIDs of the roles."""
+    """The UIDs of the team's roles in the project."""
     team_uid: str | palette.Team
     """The UID of the team."""
     extra: NotRequired[Mapping[str, Any]]
@@ -276,7 +276,7 @@ class UserRolesInProject(Model):
 
     @property
     def roles(self) -> list[str]:
-        """The UIDs of the roles."""
+        """The UIDs of the user's roles in the project."""
         return self._get("roles")
 
     @property
@@ -289,7 +289,7 @@ class UserRolesOptions(TypedDict):
     """The roles of a user in a project. Mirrors `v1UserRoleMap`."""
 
     roles: NotRequired[str | Sequence[str]]
-    """The UIDs of the roles."""
+    """The UIDs of the user's roles in the project."""
     user_uid: str | palette.UserAccount | palette.UserSummary
     """The UID of the user."""
     extra: NotRequired[Mapping[str, Any]]
@@ -395,7 +395,7 @@ class Projects(Calls):
             name: The name of the project.
             annotations: The annotations of the project. The `description` annotation holds its description.
             labels: The labels of the project. The Palette console shows them as tags.
-            logo_uid: The UID of the logo.
+            logo_uid: The UID of the project's logo.
             teams: The teams in the project and their roles.
             users: The users in the project and their roles.
             extra: Additional request parameters that this version has no argument for.
@@ -433,7 +433,7 @@ class Projects(Calls):
             name: The name of the project.
             annotations: The annotations of the project. The `description` annotation holds its description.
             labels: The labels of the project. The Palette console shows them as tags.
-            logo_uid: The UID of the logo.
+            logo_uid: The UID of the project's logo.
             teams: The teams in the project and their roles.
             users: The users in the project and their roles.
             extra: Additional request parameters that this version has no argument for.
@@ -638,7 +638,7 @@ class AsyncProjects(Calls):
             name: The name of the project.
             annotations: The annotations of the project. The `description` annotation holds its description.
             labels: The labels of the project. The Palette console shows them as tags.
-            logo_uid: The UID of the logo.
+            logo_uid: The UID of the project's logo.
             teams: The teams in the project and their roles.
             users: The users in the project and their roles.
             extra: Additional request parameters that this version has no argument for.
@@ -676,7 +676,7 @@ class AsyncProjects(Calls):
             name: The name of the project.
             annotations: The annotations of the project. The `description` annotation holds its description.
             labels: The labels of the project. The Palette console shows them as tags.
-            logo_uid: The UID of the logo.
+            logo_uid: The UID of the project's logo.
             teams: The teams in the project and their roles.
             users: The users in the project and their roles.
             extra: Additional request parameters that this version has no argument for.

@@ -13,9 +13,9 @@ RatePeriod = Literal["hourly", "monthly", "yearly"]
 
 A newer server may return other values.
 
-* `hourly`: The cost per hour.
-* `monthly`: The cost per month.
-* `yearly`: The cost per year.
+* `hourly`: Report costs per hour.
+* `monthly`: Report costs per month.
+* `yearly`: Report costs per year.
 """
 
 
@@ -31,22 +31,22 @@ class CloudInstanceType(Model):
 
     @property
     def cost(self) -> InstanceCost | None:
-        """The price by operating system."""
+        """The machine type's price for each operating system."""
         return self._get("cost")
 
     @property
     def cpu(self) -> float:
-        """The number of CPU cores."""
+        """The number of CPU cores of the machine type."""
         return self._get("cpu")
 
     @property
     def gpu(self) -> float:
-        """The number of GPUs."""
+        """The number of GPUs of the machine type."""
         return self._get("gpu")
 
     @property
     def memory(self) -> float:
-        """Memory, in GiB."""
+        """The memory of the machine type, in GiB."""
         return self._get("memory")
 
     @property
@@ -56,7 +56,7 @@ class CloudInstanceType(Model):
 
     @property
     def price(self) -> float:
-        """The price per hour."""
+        """The machine type's price per hour."""
         return self._get("price")
 
     @property
@@ -92,7 +92,7 @@ class CloudRate(Model):
 
     @property
     def total(self) -> float:
-        """The total cost, per hour."""
+        """The total compute and storage cost per hour."""
         return self._get("total")
 
 
@@ -103,12 +103,12 @@ class CloudResources(Model):
 
     @property
     def instance_types(self) -> dict[str, CloudInstanceType]:
-        """The machine types by name."""
+        """The cloud's machine types, keyed by name."""
         return self._get("instance_types")
 
     @property
     def storage_types(self) -> dict[str, StorageType]:
-        """The disk types by name."""
+        """The cloud's disk types, keyed by name."""
         return self._get("storage_types")
 
 
@@ -145,12 +145,12 @@ class ComputeRate(Model):
 
     @property
     def rate(self) -> float:
-        """The price per hour."""
+        """The compute price per hour."""
         return self._get("rate")
 
     @property
     def kind(self) -> str:
-        """The machine type."""
+        """The machine type that the price applies to."""
         return self._get("kind")
 
     @other_name
@@ -166,7 +166,7 @@ class InstanceCost(Model):
 
     @property
     def prices(self) -> list[InstancePrice]:
-        """The price by operating system."""
+        """The machine type's price for each operating system."""
         return self._get("prices")
 
 
@@ -177,7 +177,7 @@ class InstancePrice(Model):
 
     @property
     def on_demand(self) -> float:
-        """The price on demand, per hour."""
+        """The machine type's on-demand price per hour."""
         return self._get("on_demand")
 
     @property
@@ -187,7 +187,7 @@ class InstancePrice(Model):
 
     @property
     def spot(self) -> float:
-        """The price on the spot market, per hour."""
+        """The machine type's spot price per hour."""
         return self._get("spot")
 
 
@@ -203,7 +203,7 @@ class NodePoolRate(Model):
 
     @property
     def nodes(self) -> int:
-        """The number of nodes."""
+        """The number of nodes in the pool."""
         return self._get("nodes")
 
     @property
@@ -240,7 +240,7 @@ class StoragePrice(Model):
 
     @property
     def price(self) -> str:
-        """The price in this tier."""
+        """The storage price in this pricing tier."""
         return self._get("price")
 
 
@@ -256,12 +256,12 @@ class StorageRate(Model):
 
     @property
     def rate(self) -> float:
-        """The price per hour."""
+        """The storage price per hour."""
         return self._get("rate")
 
     @property
     def size_gb(self) -> float:
-        """The size, in GB."""
+        """The size of the disk, in GB."""
         return self._get("size_gb")
 
     @property
@@ -271,7 +271,7 @@ class StorageRate(Model):
 
     @property
     def kind(self) -> str:
-        """The disk type."""
+        """The disk type that the price applies to."""
         return self._get("kind")
 
     @other_name
@@ -307,5 +307,5 @@ class StorageType(Model):
 
     @property
     def throughput_cost(self) -> StorageCost | None:
-        """The cost of throughput."""
+        """The cost of disk throughput."""
         return self._get("throughput_cost")

@@ -66,7 +66,7 @@ class ResourceError(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable description of the error."""
         return self._get("message")
 
     @property
@@ -87,7 +87,7 @@ class ResourceStatus(Model):
 
     @property
     def errors(self) -> list[ResourceError]:
-        """The errors that occurred."""
+        """The errors that occurred when Palette applied the resource."""
         return self._get("errors")
 
 
@@ -134,7 +134,7 @@ class RoleReference(Model):
 
     @property
     def name(self) -> str:
-        """The name of the role."""
+        """The name of the Kubernetes role."""
         return self._get("name")
 
 
@@ -145,7 +145,7 @@ class Subject(Model):
 
     @property
     def name(self) -> str:
-        """The name of the subject."""
+        """The name of the user, group or service account that receives the role."""
         return self._get("name")
 
     @property

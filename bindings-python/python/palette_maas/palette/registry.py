@@ -17,9 +17,9 @@ RegistryAuthType = Literal["noAuth", "basic", "token"]
 
 A newer server may return other values.
 
-* `noAuth`: No authentication.
+* `noAuth`: The registry needs no authentication.
 * `basic`: Basic authentication with a username and password.
-* `token`: Token authentication.
+* `token`: The registry authenticates requests with a token.
 """
 
 
@@ -76,12 +76,12 @@ class RegistryAuth(Model):
 
     @property
     def token(self) -> str | None:
-        """The token for token authentication."""
+        """The access token, if the registry uses token authentication."""
         return self._get("token")
 
     @property
     def kind(self) -> RegistryAuthType | None:
-        """The authentication method."""
+        """The registry's authentication method."""
         return self._get("kind")
 
     @property
@@ -111,7 +111,7 @@ class RegistryAuthOptions(TypedDict):
     key: NotRequired[str | Secret[str]]
     """The PEM-encoded client private key."""
     token: NotRequired[str | Secret[str]]
-    """The token for token authentication."""
+    """The access token, if the registry uses token authentication."""
     kind: NotRequired[RegistryAuthType]
     """The authentication method. Default: no authentication."""
     username: NotRequired[str]
@@ -132,17 +132,17 @@ class RegistrySync(Model):
 
     @property
     def last_run_time(self) -> datetime | None:
-        """When synchronization was last attempted."""
+        """When Palette last tried to synchronize the registry."""
         return self._get("last_run_time")
 
     @property
     def last_synced_time(self) -> datetime | None:
-        """When synchronization last succeeded."""
+        """When Palette last synchronized the registry successfully."""
         return self._get("last_synced_time")
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the registry's synchronization."""
         return self._get("message")
 
     @property

@@ -27,17 +27,17 @@ class PackDifference(Model):
 
     @property
     def current(self) -> palette.Pack | None:
-        """The current pack."""
+        """The pack before the change that causes the repave."""
         return self._get("current")
 
     @property
     def target(self) -> palette.Pack | None:
-        """The pack after the change."""
+        """The pack after the change that causes the repave."""
         return self._get("target")
 
     @property
     def diff_config_keys(self) -> list[str]:
-        """The configuration keys whose values differ."""
+        """The keys of the pack values that the change modifies."""
         return self._get("diff_config_keys")
 
 
@@ -86,7 +86,7 @@ class RepaveReason(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable reason for the repave."""
         return self._get("message")
 
     @property
@@ -112,7 +112,7 @@ class RepaveSpec(Model):
 
     @property
     def spectro_cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster to repave."""
         return self._get("spectro_cluster_uid")
 
 
@@ -128,7 +128,7 @@ class RepaveStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the repave's status."""
         return self._get("message")
 
     @property

@@ -85,7 +85,7 @@ class ResourceLimit(Model):
 
     @property
     def limit(self) -> float:
-        """Maximum number of resources of this kind."""
+        """Maximum number of resources of the type that `kind` names."""
         return self._get("limit")
 
     @property
@@ -100,6 +100,6 @@ class ResourceLimitOptions(TypedDict):
     kind: LimitedResource
     """The kind of resource that the limit applies to."""
     limit: int
-    """Maximum number of resources of this kind."""
+    """Maximum number of resources of the type that `kind` names."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -58,17 +58,17 @@ class ProjectRoles(Model):
 
     @property
     def name(self) -> str:
-        """The project's name."""
+        """The name of the project in which the roles apply."""
         return self._get("name")
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The assigned roles."""
+        """The roles that are assigned in the project."""
         return self._get("roles")
 
     @property
     def uid(self) -> str:
-        """The UID of the project."""
+        """The UID of the project in which the roles apply."""
         return self._get("uid")
 
 
@@ -91,7 +91,7 @@ class ResourceRoles(Model):
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The assigned roles."""
+        """The roles that are assigned for the matching resources."""
         return self._get("roles")
 
     @property
@@ -138,7 +138,7 @@ class RoleSpec(Model):
 
     @property
     def permissions(self) -> list[str]:
-        """The permissions, such as `cluster.create`."""
+        """The permissions that the role grants, such as `cluster.create`."""
         return self._get("permissions")
 
     @property
@@ -172,9 +172,9 @@ class RolesInProject(TypedDict):
     """The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`."""
 
     project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles
-    """The UID of the project."""
+    """The UID of the project in which the roles apply."""
     roles: NotRequired[str | Sequence[str]]
-    """The UIDs of the roles."""
+    """The UIDs of the roles to assign in the project."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -248,7 +248,7 @@ class Roles(Calls):
             name: The name of the role.
             annotations: The annotations of the role.
             labels: The labels of the role. The Palette console shows them as tags.
-            permissions: The permissions, such as `cluster.create`.
+            permissions: The permissions that the role grants, such as `cluster.create`.
             scope: The scope that the role applies to.
             origin: Whether the role is built in or user-defined. Default: user-defined.
             extra: Additional request parameters that this version has no argument for.
@@ -286,7 +286,7 @@ class Roles(Calls):
             name: The name of the role.
             annotations: The annotations of the role.
             labels: The labels of the role. The Palette console shows them as tags.
-            permissions: The permissions, such as `cluster.create`.
+            permissions: The permissions that the role grants, such as `cluster.create`.
             scope: The scope that the role applies to.
             origin: Whether the role is built in or user-defined. Default: user-defined.
             extra: Additional request parameters that this version has no argument for.
@@ -406,7 +406,7 @@ class AsyncRoles(Calls):
             name: The name of the role.
             annotations: The annotations of the role.
             labels: The labels of the role. The Palette console shows them as tags.
-            permissions: The permissions, such as `cluster.create`.
+            permissions: The permissions that the role grants, such as `cluster.create`.
             scope: The scope that the role applies to.
             origin: Whether the role is built in or user-defined. Default: user-defined.
             extra: Additional request parameters that this version has no argument for.
@@ -444,7 +444,7 @@ class AsyncRoles(Calls):
             name: The name of the role.
             annotations: The annotations of the role.
             labels: The labels of the role. The Palette console shows them as tags.
-            permissions: The permissions, such as `cluster.create`.
+            permissions: The permissions that the role grants, such as `cluster.create`.
             scope: The scope that the role applies to.
             origin: Whether the role is built in or user-defined. Default: user-defined.
             extra: Additional request parameters that this version has no argument for.

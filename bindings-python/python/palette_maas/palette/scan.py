@@ -76,7 +76,7 @@ class ScanScheduleSpec(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster to scan."""
         return self._get("cluster_uid")
 
     @property

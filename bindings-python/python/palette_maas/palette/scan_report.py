@@ -15,7 +15,7 @@ class KubeBenchFinding(Model):
 
     @property
     def description(self) -> str:
-        """A description of the finding."""
+        """A description of the kube-bench check."""
         return self._get("description")
 
     @property
@@ -35,7 +35,7 @@ class KubeBenchFinding(Model):
 
     @property
     def test_id(self) -> str:
-        """The ID of the test."""
+        """The ID of the kube-bench check."""
         return self._get("test_id")
 
     @property
@@ -56,17 +56,17 @@ class KubeBenchNode(Model):
 
     @property
     def info(self) -> int:
-        """The number of informational checks."""
+        """The number of kube-bench checks whose result is informational."""
         return self._get("info")
 
     @property
     def findings(self) -> list[KubeBenchFinding]:
-        """The result of each check."""
+        """The result of each kube-bench check on the node."""
         return self._get("findings")
 
     @property
     def name(self) -> str:
-        """The name of the node."""
+        """The name of the scanned node."""
         return self._get("name")
 
     @property
@@ -76,7 +76,7 @@ class KubeBenchNode(Model):
 
     @property
     def time(self) -> datetime | None:
-        """When the results were recorded."""
+        """When the scan results were recorded."""
         return self._get("time")
 
     @property
@@ -138,7 +138,7 @@ class KubeBenchStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the kube-bench scan's status."""
         return self._get("message")
 
     @property
@@ -190,7 +190,7 @@ class KubeHunterFinding(Model):
 
     @property
     def description(self) -> str:
-        """A description of the finding."""
+        """A description of the vulnerability."""
         return self._get("description")
 
     @property
@@ -210,7 +210,7 @@ class KubeHunterFinding(Model):
 
     @property
     def test_id(self) -> str:
-        """The ID of the test."""
+        """The ID of the kube-hunter test that found the vulnerability."""
         return self._get("test_id")
 
     @property
@@ -226,12 +226,12 @@ class KubeHunterNode(Model):
 
     @property
     def findings(self) -> list[KubeHunterFinding]:
-        """The vulnerabilities that were found."""
+        """The vulnerabilities that kube-hunter found."""
         return self._get("findings")
 
     @property
     def time(self) -> datetime | None:
-        """When the results were recorded."""
+        """When the scan results were recorded."""
         return self._get("time")
 
     @property
@@ -283,7 +283,7 @@ class KubeHunterStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the kube-hunter scan's status."""
         return self._get("message")
 
     @property
@@ -314,7 +314,7 @@ class ScanReportSpec(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the scanned cluster."""
         return self._get("cluster_uid")
 
     @property
@@ -372,17 +372,17 @@ class SonobuoyFinding(Model):
 
     @property
     def description(self) -> str:
-        """A description of the finding."""
+        """A description of the Sonobuoy test."""
         return self._get("description")
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the Sonobuoy test's result."""
         return self._get("message")
 
     @property
     def output(self) -> str:
-        """The output of the test."""
+        """The output of the Sonobuoy test."""
         return self._get("output")
 
     @property
@@ -408,7 +408,7 @@ class SonobuoyPlugin(Model):
 
     @property
     def findings(self) -> list[SonobuoyFinding]:
-        """The result of each check."""
+        """The result of each test that the Sonobuoy plugin ran."""
         return self._get("findings")
 
     @property
@@ -423,17 +423,17 @@ class SonobuoyPlugin(Model):
 
     @property
     def plugin(self) -> str:
-        """The name of the plugin."""
+        """The name of the Sonobuoy plugin."""
         return self._get("plugin")
 
     @property
     def state(self) -> str:
-        """The result, as a free-form string."""
+        """The result of the Sonobuoy plugin, as a free-form string."""
         return self._get("state")
 
     @property
     def total(self) -> int:
-        """The total number of tests."""
+        """The total number of tests in the Sonobuoy plugin."""
         return self._get("total")
 
 
@@ -480,7 +480,7 @@ class SonobuoyStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the Sonobuoy scan's status."""
         return self._get("message")
 
     @property
@@ -603,12 +603,12 @@ class SyftImage(Model):
 
     @property
     def time(self) -> datetime | None:
-        """When the results were recorded."""
+        """When the scan results were recorded."""
         return self._get("time")
 
     @property
     def vulnerabilities(self) -> list[SyftVulnerability]:
-        """The vulnerabilities that were found."""
+        """The vulnerabilities that the scan found in the container image."""
         return self._get("vulnerabilities")
 
     @property
@@ -624,17 +624,17 @@ class SyftImageContext(Model):
 
     @property
     def container_name(self) -> str:
-        """The name of the container."""
+        """The name of the container that runs the scanned image."""
         return self._get("container_name")
 
     @property
     def namespace(self) -> str:
-        """The namespace of the pod."""
+        """The namespace of the pod that runs the scanned image."""
         return self._get("namespace")
 
     @property
     def pod_name(self) -> str:
-        """The name of the pod."""
+        """The name of the pod that runs the scanned image."""
         return self._get("pod_name")
 
 
@@ -645,17 +645,17 @@ class SyftPackage(Model):
 
     @property
     def name(self) -> str:
-        """The name of the package."""
+        """The name of the software package."""
         return self._get("name")
 
     @property
     def kind(self) -> str:
-        """The type of the package."""
+        """The type of the software package."""
         return self._get("kind")
 
     @property
     def version(self) -> str:
-        """The version of the package."""
+        """The version of the software package."""
         return self._get("version")
 
     @other_name
@@ -712,7 +712,7 @@ class SyftStatus(Model):
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable message about the Syft scan's status."""
         return self._get("message")
 
     @property

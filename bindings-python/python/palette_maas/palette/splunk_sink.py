@@ -18,8 +18,8 @@ DeliveryStatus = Literal["Success", "Failed"]
 
 A newer server may return other values.
 
-* `Success`: The delivery succeeded.
-* `Failed`: The delivery failed.
+* `Success`: Palette sent the audit logs to Splunk.
+* `Failed`: Palette failed to send the audit logs to Splunk.
 """
 
 
@@ -30,17 +30,17 @@ class SinkDelivery(Model):
 
     @property
     def last_run_time(self) -> datetime | None:
-        """When delivery was last attempted."""
+        """When Palette last tried to send audit logs to Splunk."""
         return self._get("last_run_time")
 
     @property
     def last_success_time(self) -> datetime | None:
-        """When delivery last succeeded."""
+        """When Palette last sent audit logs to Splunk successfully."""
         return self._get("last_success_time")
 
     @property
     def message(self) -> str:
-        """The reason why delivery is failing."""
+        """The reason why audit logs are failing to reach Splunk."""
         return self._get("message")
 
     @property
@@ -55,7 +55,7 @@ class SplunkOptions(TypedDict):
     hec_url: str
     """The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`."""
     token: str | Secret[str]
-    """The HTTP Event Collector token."""
+    """The token for Splunk's HTTP Event Collector."""
     index: NotRequired[str]
     """The Splunk index. Default: the token's default index."""
     source: NotRequired[str]
@@ -126,7 +126,7 @@ class SplunkSinkSpec(Model):
 
     @property
     def token(self) -> str | None:
-        """The HTTP Event Collector token."""
+        """The token for Splunk's HTTP Event Collector."""
         return self._get("token")
 
 
@@ -283,7 +283,7 @@ class SplunkSinks(Handle):
 
         Args:
             hec_url: The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`.
-            token: The HTTP Event Collector token.
+            token: The token for Splunk's HTTP Event Collector.
             index: The Splunk index. Default: the token's default index.
             source: The Splunk source. Default: the token's default source.
             ca: The base64-encoded CA certificate.
@@ -427,7 +427,7 @@ class AsyncSplunkSinks(Handle):
 
         Args:
             hec_url: The URL of the HTTP Event Collector, such as `https://stack.splunkcloud.com:8088`.
-            token: The HTTP Event Collector token.
+            token: The token for Splunk's HTTP Event Collector.
             index: The Splunk index. Default: the token's default index.
             source: The Splunk source. Default: the token's default source.
             ca: The base64-encoded CA certificate.

@@ -45,7 +45,7 @@ class SshKeySpec(Model):
 
     @property
     def public_key(self) -> str:
-        """The public key."""
+        """The public SSH key."""
         return self._get("public_key")
 
 

@@ -49,7 +49,7 @@ class TagCondition(Model):
 
     @property
     def operator(self) -> TagOperator | None:
-        """The comparison operator."""
+        """The operator that compares the tag with the condition's values."""
         return self._get("operator")
 
     @property
@@ -62,11 +62,11 @@ class TagConditionOptions(TypedDict):
     """A condition on a tag. Mirrors `v1TagFilterItem`."""
 
     key: str
-    """The tag's key."""
+    """The tag key to test."""
     negation: NotRequired[bool]
     """Whether to negate the condition."""
     operator: NotRequired[TagOperator]
-    """The comparison operator."""
+    """The operator that compares the tag with the condition's values."""
     values: NotRequired[str | Sequence[str]]
     """The tag values to compare against. The tag must have one of them."""
     extra: NotRequired[Mapping[str, Any]]
@@ -85,7 +85,7 @@ class TagConditions(Model):
 
     @property
     def filters(self) -> list[TagCondition]:
-        """The tag conditions."""
+        """The conditions that the filter tests a resource's tags against."""
         return self._get("filters")
 
 
@@ -210,7 +210,7 @@ class TagFilters(Calls):
         Args:
             name: The name of the tag filter.
             conjunction: Whether all conditions must match (AND) or at least one (OR).
-            conditions: The tag conditions.
+            conditions: The conditions that the filter tests a resource's tags against.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -239,7 +239,7 @@ class TagFilters(Calls):
         Args:
             name: The name of the tag filter.
             conjunction: Whether all conditions must match (AND) or at least one (OR).
-            conditions: The tag conditions.
+            conditions: The conditions that the filter tests a resource's tags against.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -321,7 +321,7 @@ class AsyncTagFilters(Calls):
         Args:
             name: The name of the tag filter.
             conjunction: Whether all conditions must match (AND) or at least one (OR).
-            conditions: The tag conditions.
+            conditions: The conditions that the filter tests a resource's tags against.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -350,7 +350,7 @@ class AsyncTagFilters(Calls):
         Args:
             name: The name of the tag filter.
             conjunction: Whether all conditions must match (AND) or at least one (OR).
-            conditions: The tag conditions.
+            conditions: The conditions that the filter tests a resource's tags against.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

@@ -47,7 +47,7 @@ class TeamSpec(Model):
 
     @property
     def roles(self) -> list[str]:
-        """The UIDs of the roles."""
+        """The UIDs of the team's roles."""
         return self._get("roles")
 
     @property
@@ -130,7 +130,7 @@ class Teams(Calls):
             name: The name of the team.
             annotations: The annotations of the team.
             labels: The labels of the team. The Palette console shows them as tags.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the team's roles.
             sources: The sources that the team originates from.
             users: The UIDs of the team's members.
             extra: Additional request parameters that this version has no argument for.
@@ -168,7 +168,7 @@ class Teams(Calls):
             name: The name of the team.
             annotations: The annotations of the team.
             labels: The labels of the team. The Palette console shows them as tags.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the team's roles.
             sources: The sources that the team originates from.
             users: The UIDs of the team's members.
             extra: Additional request parameters that this version has no argument for.
@@ -320,7 +320,7 @@ class Teams(Calls):
         Args:
             filter_uids: The UIDs of the tag filters that select the resources.
             project_uids: The UIDs of the projects that the roles apply to.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the roles to assign for the matching resources.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -354,7 +354,7 @@ class Teams(Calls):
         Args:
             filter_uids: The UIDs of the tag filters that select the resources.
             project_uids: The UIDs of the projects that the roles apply to.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the roles to assign for the matching resources.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -486,7 +486,7 @@ class AsyncTeams(Calls):
             name: The name of the team.
             annotations: The annotations of the team.
             labels: The labels of the team. The Palette console shows them as tags.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the team's roles.
             sources: The sources that the team originates from.
             users: The UIDs of the team's members.
             extra: Additional request parameters that this version has no argument for.
@@ -524,7 +524,7 @@ class AsyncTeams(Calls):
             name: The name of the team.
             annotations: The annotations of the team.
             labels: The labels of the team. The Palette console shows them as tags.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the team's roles.
             sources: The sources that the team originates from.
             users: The UIDs of the team's members.
             extra: Additional request parameters that this version has no argument for.
@@ -680,7 +680,7 @@ class AsyncTeams(Calls):
         Args:
             filter_uids: The UIDs of the tag filters that select the resources.
             project_uids: The UIDs of the projects that the roles apply to.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the roles to assign for the matching resources.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -714,7 +714,7 @@ class AsyncTeams(Calls):
         Args:
             filter_uids: The UIDs of the tag filters that select the resources.
             project_uids: The UIDs of the projects that the roles apply to.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the roles to assign for the matching resources.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

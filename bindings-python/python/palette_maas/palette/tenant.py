@@ -18,7 +18,7 @@ AutomaticRoleBinding = Literal["none", "enabled", "disabled"]
 A newer server may return other values.
 
 * `none`: The setting has not been configured.
-* `enabled`: Role bindings are created automatically.
+* `enabled`: Palette creates cluster role bindings automatically.
 * `disabled`: Role bindings are not created automatically.
 """
 
@@ -220,10 +220,10 @@ class TenantSettings(Handle):
         Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
         Args:
-            cpu: Maximum number of CPU cores.
-            memory_gib: Maximum memory, in GiB.
-            storage_gib: Maximum storage, in GiB.
-            virtual_clusters_limit: Maximum number of virtual clusters.
+            cpu: Maximum number of CPU cores for a developer's virtual clusters.
+            memory_gib: Maximum memory for a developer's virtual clusters, in GiB.
+            storage_gib: Maximum storage for a developer's virtual clusters, in GiB.
+            virtual_clusters_limit: Maximum number of virtual clusters for each developer.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -404,10 +404,10 @@ class TenantSettings(Handle):
             regex: A regular expression that passwords must match. If set, the length and character rules do not apply.
             min_length: Minimum password length.
             max_length: Maximum password length.
-            min_uppercase: Minimum number of uppercase letters.
-            min_lowercase: Minimum number of lowercase letters.
-            min_digits: Minimum number of digits.
-            min_special: Minimum number of special characters.
+            min_uppercase: Minimum number of uppercase letters in a password.
+            min_lowercase: Minimum number of lowercase letters in a password.
+            min_digits: Minimum number of digits in a password.
+            min_special: Minimum number of special characters in a password.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -619,10 +619,10 @@ class AsyncTenantSettings(Handle):
         Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
         Args:
-            cpu: Maximum number of CPU cores.
-            memory_gib: Maximum memory, in GiB.
-            storage_gib: Maximum storage, in GiB.
-            virtual_clusters_limit: Maximum number of virtual clusters.
+            cpu: Maximum number of CPU cores for a developer's virtual clusters.
+            memory_gib: Maximum memory for a developer's virtual clusters, in GiB.
+            storage_gib: Maximum storage for a developer's virtual clusters, in GiB.
+            virtual_clusters_limit: Maximum number of virtual clusters for each developer.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -803,10 +803,10 @@ class AsyncTenantSettings(Handle):
             regex: A regular expression that passwords must match. If set, the length and character rules do not apply.
             min_length: Minimum password length.
             max_length: Maximum password length.
-            min_uppercase: Minimum number of uppercase letters.
-            min_lowercase: Minimum number of lowercase letters.
-            min_digits: Minimum number of digits.
-            min_special: Minimum number of special characters.
+            min_uppercase: Minimum number of uppercase letters in a password.
+            min_lowercase: Minimum number of lowercase letters in a password.
+            min_digits: Minimum number of digits in a password.
+            min_special: Minimum number of special characters in a password.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

@@ -26,12 +26,12 @@ class User(Model):
 
     @property
     def tenant_uid(self) -> str:
-        """The UID of the tenant."""
+        """The UID of the user's tenant."""
         return self._get("tenant_uid")
 
     @property
     def org_name(self) -> str:
-        """The organization's name."""
+        """The name of the user's organization."""
         return self._get("org_name")
 
 
@@ -88,7 +88,7 @@ class UserAccountSpec(Model):
 
     @property
     def roles(self) -> list[str]:
-        """The UIDs of the roles."""
+        """The UIDs of the user's roles."""
         return self._get("roles")
 
 
@@ -130,7 +130,7 @@ class UserRoles(Model):
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The assigned roles."""
+        """The roles that are assigned to the user or team."""
         return self._get("roles")
 
 
@@ -197,7 +197,7 @@ class UserSummarySpec(Model):
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The assigned roles."""
+        """The roles that are assigned to the user."""
         return self._get("roles")
 
     @property
@@ -256,8 +256,8 @@ class Users(Calls):
         Calls `POST /v1/users/summary`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only users with exactly this name.
+            name_contains: Only users whose name contains this text.
             email: Only the user with exactly this email address.
             email_contains: Only users whose email address contains this text.
             extra: Additional request parameters that this version has no argument for.
@@ -305,11 +305,11 @@ class Users(Calls):
 
         Args:
             name: The name of the user.
-            email: The user's email address. Palette sends the invitation there.
+            email: The user's email address, to which Palette sends the invitation.
             first_name: The user's first name.
             last_name: The user's last name.
             login_mode: The login method of the user.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the user's roles.
             teams: The UIDs of the teams to add the user to.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -347,7 +347,7 @@ class Users(Calls):
             email: The user's email address.
             first_name: The user's first name.
             last_name: The user's last name.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the user's roles.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -496,7 +496,7 @@ class Users(Calls):
         Args:
             filter_uids: The UIDs of the tag filters that select the resources.
             project_uids: The UIDs of the projects that the roles apply to.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the roles to assign for the matching resources.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -628,8 +628,8 @@ class AsyncUsers(Calls):
         Calls `POST /v1/users/summary`.
 
         Args:
-            name: Only results with exactly this name.
-            name_contains: Only results whose name contains this text.
+            name: Only users with exactly this name.
+            name_contains: Only users whose name contains this text.
             email: Only the user with exactly this email address.
             email_contains: Only users whose email address contains this text.
             extra: Additional request parameters that this version has no argument for.
@@ -682,11 +682,11 @@ class AsyncUsers(Calls):
 
         Args:
             name: The name of the user.
-            email: The user's email address. Palette sends the invitation there.
+            email: The user's email address, to which Palette sends the invitation.
             first_name: The user's first name.
             last_name: The user's last name.
             login_mode: The login method of the user.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the user's roles.
             teams: The UIDs of the teams to add the user to.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -724,7 +724,7 @@ class AsyncUsers(Calls):
             email: The user's email address.
             first_name: The user's first name.
             last_name: The user's last name.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the user's roles.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -877,7 +877,7 @@ class AsyncUsers(Calls):
         Args:
             filter_uids: The UIDs of the tag filters that select the resources.
             project_uids: The UIDs of the projects that the roles apply to.
-            roles: The UIDs of the roles.
+            roles: The UIDs of the roles to assign for the matching resources.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

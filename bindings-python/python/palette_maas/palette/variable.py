@@ -15,14 +15,14 @@ VariableFormat = Literal["string", "number", "boolean", "ipv4", "ipv4cidr", "ipv
 
 A newer server may return other values.
 
-* `string`: A text string.
-* `number`: A number.
-* `boolean`: `true` or `false`.
-* `ipv4`: An IPv4 address.
-* `ipv4cidr`: An IPv4 CIDR.
-* `ipv6`: An IPv6 address.
-* `version`: A version number.
-* `base64`: Base64-encoded data.
+* `string`: The variable holds a text string.
+* `number`: The variable holds a number.
+* `boolean`: The variable holds `true` or `false`.
+* `ipv4`: The variable holds an IPv4 address.
+* `ipv4cidr`: The variable holds an IPv4 CIDR.
+* `ipv6`: The variable holds an IPv6 address.
+* `version`: The variable holds a version number.
+* `base64`: The variable holds base64-encoded data.
 """
 
 
@@ -31,9 +31,9 @@ VariableInput = Literal["text", "dropdown", "multiline"]
 
 A newer server may return other values.
 
-* `text`: A single-line text field.
-* `dropdown`: A dropdown list.
-* `multiline`: A multi-line text field.
+* `text`: Users enter the variable's value in a single-line text field.
+* `dropdown`: Users select the variable's value from a dropdown list.
+* `multiline`: Users enter the variable's value in a multi-line text field.
 """
 
 
@@ -99,7 +99,7 @@ class ClusterVariable(Model):
 
     @property
     def required(self) -> bool:
-        """Whether a value is required."""
+        """Whether the variable requires a value."""
         return self._get("required")
 
     @property
@@ -115,7 +115,7 @@ class ClusterVariables(Model):
 
     @property
     def profile_uid(self) -> str:
-        """The UID of the profile."""
+        """The UID of the cluster profile that defines the variables."""
         return self._get("profile_uid")
 
     @property
@@ -128,7 +128,7 @@ class ProfileValuesOptions(TypedDict):
     """Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`."""
 
     profile_uid: str
-    """The UID of the profile."""
+    """The UID of the cluster profile that defines the variables."""
     variables: NotRequired[Sequence[palette.Variable | Mapping[str, Any]]]
     """The variables and the values to set."""
     extra: NotRequired[Mapping[str, Any]]
@@ -197,7 +197,7 @@ class ProfileVariable(Model):
 
     @property
     def required(self) -> bool:
-        """Whether a value is required."""
+        """Whether the variable requires a value."""
         return self._get("required")
 
 
@@ -213,7 +213,7 @@ class VariableChoice(Model):
 
     @property
     def description(self) -> str:
-        """A description of the choice."""
+        """A description of this choice in the variable's dropdown list."""
         return self._get("description")
 
     @property
@@ -223,7 +223,7 @@ class VariableChoice(Model):
 
     @property
     def value(self) -> str:
-        """The value of the choice."""
+        """The value that the variable takes if this choice is selected."""
         return self._get("value")
 
 
@@ -233,11 +233,11 @@ class VariableChoiceOptions(TypedDict):
     is_default: NotRequired[bool]
     """Whether this is the default choice."""
     description: NotRequired[str]
-    """A description of the choice."""
+    """A description of this choice in the variable's dropdown list."""
     label: NotRequired[str]
     """The display name of the choice."""
     value: str
-    """The value of the choice."""
+    """The value that the variable takes if this choice is selected."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -268,6 +268,6 @@ class VariableOptions(TypedDict):
     regex: NotRequired[str]
     """A regular expression that the value must match."""
     required: NotRequired[bool]
-    """Whether a value is required."""
+    """Whether the variable requires a value."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -20,12 +20,12 @@ class AllocatedResource(Model):
 
     @property
     def allocated(self) -> float:
-        """The amount that is allocated."""
+        """The amount of CPU or memory that is allocated."""
         return self._get("allocated")
 
     @property
     def used(self) -> float:
-        """The amount that is in use."""
+        """The amount of CPU or memory that is in use."""
         return self._get("used")
 
 
@@ -71,12 +71,12 @@ class WorkspaceCluster(Model):
 
     @property
     def uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of a cluster in the workspace."""
         return self._get("uid")
 
     @property
     def name(self) -> str:
-        """The cluster's name."""
+        """The name of a cluster in the workspace."""
         return self._get("name")
 
 
@@ -84,13 +84,13 @@ class WorkspaceClusterLimits(TypedDict):
     """The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | WorkspaceCluster
-    """The UID of the cluster."""
+    """The UID of the cluster that the resource limits apply to."""
     cpu_cores: NotRequired[float]
-    """Maximum number of CPU cores."""
+    """Maximum number of CPU cores to use in this cluster."""
     memory_mib: NotRequired[float]
-    """Maximum memory, in MiB."""
+    """Maximum memory to use in this cluster, in MiB."""
     gpu_limit: NotRequired[int]
-    """Maximum number of GPUs."""
+    """Maximum number of GPUs to use in this cluster."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -99,9 +99,9 @@ class WorkspaceClusterOptions(TypedDict):
     """A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`."""
 
     uid: str | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | WorkspaceCluster
-    """The UID of the cluster."""
+    """The UID of a cluster in the workspace."""
     name: NotRequired[str]
-    """The cluster's name."""
+    """The name of a cluster in the workspace."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -113,7 +113,7 @@ class WorkspaceClusterResources(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster that the resource limits apply to."""
         return self._get("cluster_uid")
 
     @property
@@ -129,12 +129,12 @@ class WorkspaceError(Model):
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster in which the error occurred."""
         return self._get("cluster_uid")
 
     @property
     def message(self) -> str:
-        """A human-readable message with details."""
+        """A human-readable description of the error."""
         return self._get("message")
 
     @property
@@ -155,7 +155,7 @@ class WorkspaceImages(Model):
 
     @property
     def denied(self) -> list[str]:
-        """The denied images, such as `nginx:latest`."""
+        """The container images that are not allowed to run, such as `nginx:latest`."""
         return self._get("denied")
 
 
@@ -277,7 +277,7 @@ class WorkspaceSpec(Model):
 
     @property
     def rbacs(self) -> list[palette.Rbac]:
-        """The Kubernetes role bindings."""
+        """The workspace's Kubernetes role bindings."""
         return self._get("rbacs")
 
     @property
@@ -298,7 +298,7 @@ class WorkspaceStatus(Model):
 
     @property
     def errors(self) -> list[WorkspaceError]:
-        """The errors that occurred."""
+        """The errors that occurred in the workspace's clusters."""
         return self._get("errors")
 
 
@@ -351,22 +351,22 @@ class WorkspaceSummaryResources(Model):
 
     @property
     def cpu(self) -> float:
-        """Maximum number of CPU cores."""
+        """Maximum number of CPU cores that the workspace can use."""
         return self._get("cpu")
 
     @property
     def gpu(self) -> palette.GpuLimit | None:
-        """The GPU limit."""
+        """The limit on the GPUs that the workspace can use."""
         return self._get("gpu")
 
     @property
     def memory(self) -> float:
-        """Maximum memory, in MiB."""
+        """Maximum memory that the workspace can use, in MiB."""
         return self._get("memory")
 
 
 class WorkspaceSummarySpec(Model):
-    """The specification in a workspace summary. Mirrors `v1DashboardWorkspaceSpec`."""
+    """The settings of a workspace, as shown in a summary of the workspace. Mirrors `v1DashboardWorkspaceSpec`."""
 
     __slots__ = ()
 
@@ -377,7 +377,7 @@ class WorkspaceSummarySpec(Model):
 
     @property
     def namespaces(self) -> list[str]:
-        """The names of the namespaces."""
+        """The names of the workspace's namespaces."""
         return self._get("namespaces")
 
     @property
@@ -409,12 +409,12 @@ class WorkspaceUsage(Model):
 
     @property
     def cpu(self) -> AllocatedResource | None:
-        """The CPU usage."""
+        """The workspace's CPU usage."""
         return self._get("cpu")
 
     @property
     def memory(self) -> AllocatedResource | None:
-        """The memory usage."""
+        """The workspace's memory usage."""
         return self._get("memory")
 
 
@@ -534,7 +534,7 @@ class Workspaces(Calls):
             labels: The labels of the workspace. The Palette console shows them as tags.
             clusters: The clusters in the workspace.
             namespaces: The namespaces in the workspace.
-            rbacs: The Kubernetes role bindings.
+            rbacs: The workspace's Kubernetes role bindings.
             backup_policy: The schedule and content of the workspace's backups.
             cpu_cores: Maximum number of CPU cores for all namespaces combined. Default: no limit.
             memory_mib: Maximum memory for all namespaces combined, in MiB. Default: no limit.
@@ -846,7 +846,7 @@ class AsyncWorkspaces(Calls):
             labels: The labels of the workspace. The Palette console shows them as tags.
             clusters: The clusters in the workspace.
             namespaces: The namespaces in the workspace.
-            rbacs: The Kubernetes role bindings.
+            rbacs: The workspace's Kubernetes role bindings.
             backup_policy: The schedule and content of the workspace's backups.
             cpu_cores: Maximum number of CPU cores for all namespaces combined. Default: no limit.
             memory_mib: Maximum memory for all namespaces combined, in MiB. Default: no limit.

@@ -126,12 +126,12 @@ class WorkspaceBackupResult(Model):
 
     @property
     def clusters(self) -> list[WorkspaceClusterBackup]:
-        """The backup of each cluster."""
+        """The backup of each cluster in the workspace."""
         return self._get("clusters")
 
     @property
     def content(self) -> WorkspaceBackupContent | None:
-        """What the backup includes."""
+        """The content and retention settings of the workspace backup."""
         return self._get("content")
 
     @property
@@ -168,12 +168,12 @@ class WorkspaceBackups(Model):
 
     @property
     def spec(self) -> WorkspaceBackupsSpec:
-        """The backup schedule."""
+        """The workspace's backup schedule."""
         return self._get("spec")
 
     @property
     def status(self) -> WorkspaceBackupsStatus:
-        """The existing backups."""
+        """The workspace's existing backups."""
         return self._get("status")
 
     @other_name
@@ -231,10 +231,10 @@ class WorkspaceClusterBackup(Model):
 
     @property
     def cluster_name(self) -> str:
-        """The cluster's name."""
+        """The name of the cluster that was backed up."""
         return self._get("cluster_name")
 
     @property
     def cluster_uid(self) -> str:
-        """The UID of the cluster."""
+        """The UID of the cluster that was backed up."""
         return self._get("cluster_uid")

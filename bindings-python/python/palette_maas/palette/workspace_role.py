@@ -17,12 +17,12 @@ class ProjectWorkspaceRoles(Model):
 
     @property
     def name(self) -> str:
-        """The project's name."""
+        """The name of the project that contains the workspaces."""
         return self._get("name")
 
     @property
     def uid(self) -> str:
-        """The UID of the project."""
+        """The UID of the project that contains the workspaces."""
         return self._get("uid")
 
     @property
@@ -35,9 +35,9 @@ class RolesInWorkspace(TypedDict):
     """The desired roles of a user or team in one workspace. Mirrors `v1WorkspaceRolesPatch`."""
 
     uid: str | palette.Workspace | WorkspaceRoles | palette.WorkspaceSummary
-    """The UID of the workspace."""
+    """The UID of the workspace in which the roles apply."""
     roles: NotRequired[str | Sequence[str]]
-    """The UIDs of the roles."""
+    """The UIDs of the roles to assign in the workspace."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -54,15 +54,15 @@ class WorkspaceRoles(Model):
 
     @property
     def name(self) -> str:
-        """The workspace's name."""
+        """The name of the workspace in which the roles apply."""
         return self._get("name")
 
     @property
     def roles(self) -> list[palette.Reference]:
-        """The assigned roles."""
+        """The roles that are assigned in the workspace."""
         return self._get("roles")
 
     @property
     def uid(self) -> str:
-        """The UID of the workspace."""
+        """The UID of the workspace in which the roles apply."""
         return self._get("uid")
