@@ -33,7 +33,7 @@ lint: ## Check formatting and run Clippy.
 
 cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace
 # These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.
-long = every_edit:: several_programs::
+long = every_edit:: concurrent_controllers::
 
 rust: rust-quick rust-long ## Run the Rust tests, and check that the generated files are up to date.
 
@@ -73,7 +73,7 @@ prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, 
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden::
 	cargo test --locked --release -p lifecycle-core --test growth -- --nocapture
 	cargo test --locked --release -p testbed --test it soak::
-	cargo test --locked --release -p lifecycle-driver --test it -- machine_pools_proof:: every_edit:: several_programs:: whoever_can_be_mended
+	cargo test --locked --release -p lifecycle-driver --test it -- pool_invariants:: every_edit:: concurrent_controllers:: whoever_can_be_mended
 	cargo test --locked --release -p lifecycle-driver --test it -- --ignored several_programs_restart
 	bash tests/libmaas.sh
 	bash tests/page.sh

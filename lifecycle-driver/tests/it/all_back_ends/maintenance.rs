@@ -1,0 +1,120 @@
+//! Machines in maintenance beside clusters of Palette and of Cluster API, which know of none.
+
+use lifecycle_core::MachineSet;
+use lifecycle_driver::pools::PoolDriver;
+use lifecycle_driver::{ApplyOptions, IN_MAINTENANCE};
+use maas_client::{CreateTag, UpdateTagNodes};
+
+use crate::support::documents::{changed, document, edge};
+use crate::support::fake_management_cluster::Management;
+use crate::support::palette::bench;
+use crate::support::requests::changes;
+use crate::support::scaled_time::maas;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn palette_is_not_asked_to_give_a_machine_in_maintenance_back() {
+    let bench = bench().await;
+    let pools = PoolDriver::new(maas(&bench.testbed, bench.testbed.maas_api_key()));
+    let (document, _) = document();
+    let region = bench.testbed.region();
+    let machines = region.machines().into_iter();
+    let free = machines.filter(|machine| machine.status == "Ready");
+    let (hostnames, free): (Vec<String>, Vec<String>) = free
+        .map(|machine| (machine.hostname, machine.system_id))
+        .unzip();
+    let client = maas(&bench.testbed, bench.testbed.maas_api_key());
+    let tags = client.tags();
+    tags.create("maintenance", &CreateTag::new()).await.unwrap();
+    let all = UpdateTagNodes::new().add(free.clone());
+    tags.update_nodes("maintenance", &all).await.unwrap();
+    // Palette chooses by itself: what it may take is named.
+    let check = bench.driver.check(&document).await;
+    let warned = |text: &str| text.contains("W_WOULD_WAIT") && text.contains("in maintenance");
+    assert!(warned(&check.to_string()), "{check}");
+    let all = UpdateTagNodes::new().remove(free);
+    tags.update_nodes("maintenance", &all).await.unwrap();
+    let check = bench.driver.check(&document).await;
+    assert!(check.ok && !warned(&check.to_string()), "{check}");
+
+    // What somebody takes out of service here is out of its reach.
+    let is_off = |name: &&String| region.machine_named(name).unwrap().power_state == "off";
+    let off: Vec<&String> = hostnames.iter().filter(is_off).take(5).collect();
+    assert_eq!(off.len(), 5);
+    for hostname in off {
+        let set = MachineSet::Machine(hostname.clone());
+        pools.begin_maintenance(&set).await.unwrap();
+        let machine = region.machine_named(hostname).unwrap();
+        assert_eq!(machine.status, "Broken");
+        pools.end_maintenance(&set).await.unwrap();
+        let machine = region.machine_named(hostname).unwrap();
+        assert_eq!(machine.status, "Ready");
+    }
+    let applied = bench.driver.apply(&document, &ApplyOptions::new()).await;
+    let nodes = applied.unwrap().look.nodes.into_iter();
+    let mut workers = nodes.filter(|node| node.pool == "workers");
+    let worker = workers.next().unwrap().name;
+    let set = MachineSet::Machine(worker.clone());
+    pools.begin_maintenance(&set).await.unwrap();
+    let sent = changes(&bench.testbed);
+    let workers = changed("size: 2", "size: 1").0;
+    let mut others = document.clone();
+    others.workers[0].machines.min_cpu += 1;
+    let approved = ApplyOptions::new().approve_repave(true);
+    for document in [&workers, &others] {
+        let preview = bench.driver.preview(document).await.unwrap();
+        assert!(!preview.feasible, "{preview}");
+        assert!(preview.to_string().contains(&worker), "{preview}");
+        let error = bench.driver.apply(document, &approved).await.unwrap_err();
+        assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
+    }
+    let error = bench.driver.delete("edge-lab").await.unwrap_err();
+    assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
+    assert!(error.to_string().contains(&worker), "{error}");
+    assert_eq!(changes(&bench.testbed), sent);
+    // Others may go meanwhile.
+    let mut smaller = workers;
+    let look = bench.driver.status("edge-lab").await.unwrap();
+    let mut nodes = look.nodes.into_iter();
+    let other = nodes.find(|node| node.pool == "workers" && node.name != worker);
+    smaller.workers[0].remove_first = vec![other.unwrap().name];
+    assert!(bench.driver.preview(&smaller).await.unwrap().feasible);
+
+    pools.end_maintenance(&set).await.unwrap();
+    bench.driver.delete("edge-lab").await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn cluster_api_is_not_asked_to_give_a_machine_in_maintenance_back() {
+    let wanted = edge();
+    let management = Management::running(&wanted).await;
+    let driver = &management.driver;
+    let nodes = driver.status("edge").await.unwrap().nodes;
+    let mut workers = nodes.into_iter().filter(|node| node.pool == "workers");
+    let (worked_on, other) = (workers.next().unwrap().name, workers.next().unwrap().name);
+    let tags = management.maas().tags();
+    tags.create("maintenance", &CreateTag::new()).await.unwrap();
+    let one = UpdateTagNodes::new().add([worked_on.clone()]);
+    tags.update_nodes("maintenance", &one).await.unwrap();
+
+    let (mut smaller, mut others) = (wanted.clone(), wanted.clone());
+    smaller.workers[0].size = 1;
+    others.workers[0].machines.min_cpu += 1;
+    let approved = ApplyOptions::new().approve_repave(true);
+    for document in [&smaller, &others] {
+        let preview = driver.preview(document).await.unwrap();
+        assert!(
+            !preview.feasible && preview.to_string().contains(&worked_on),
+            "{preview}"
+        );
+        let error = driver.apply(document, &approved).await.unwrap_err();
+        assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
+    }
+    let error = driver.delete("edge").await.unwrap_err();
+    assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
+    assert!(management.objects.lock().unwrap().written.is_empty());
+
+    // Another one may go meanwhile.
+    smaller.workers[0].remove_first = vec![other];
+    let preview = driver.preview(&smaller).await.unwrap();
+    assert!(preview.feasible, "{preview}");
+}

@@ -1,0 +1,336 @@
+//! Clusters whose servers are VM hosts, and clusters of virtual machines on them.
+
+use std::time::Duration;
+
+use lifecycle_core::spec::{ClusterDocument, MachineRequirements};
+use lifecycle_core::{Severity, Strategy};
+use lifecycle_driver::document::read_cluster;
+use lifecycle_driver::{ApplyOptions, Change, Problem, WatchOptions};
+use maas_client::{CreateBond, LinkMode, LinkOptions};
+use testbed::maas::MachineSummary;
+use testbed::{Fault, FaultKind};
+
+use crate::support::documents::small;
+use crate::support::events::told;
+use crate::support::palette::{Bench, bench};
+use crate::support::real_management_cluster::Management;
+use crate::support::requests::changes;
+use crate::support::scaled_time::maas;
+
+fn read(text: &str) -> ClusterDocument {
+    read_cluster(text)
+        .unwrap_or_else(|error| panic!("{error}"))
+        .0
+}
+
+/// A control plane of three servers that become VM hosts.
+fn hosts() -> ClusterDocument {
+    read(
+        "\
+name: hosts
+cluster_profile: {name: maas-infra, version: 1.0.0}
+cloud_account: {name: maas-lab, gateway: maas-gateway}
+domain: lab.test
+vm_hosts: true
+control_plane:
+  size: 3
+  machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192}
+  rolling_update: contract_first
+",
+    )
+}
+
+/// A control plane of three virtual machines, and one server that works.
+fn guests() -> ClusterDocument {
+    read(
+        "\
+name: guests
+cluster_profile: {name: maas-infra, version: 1.0.0}
+cloud_account: {name: maas-lab, gateway: maas-gateway}
+domain: lab.test
+control_plane:
+  size: 3
+  on_vm_hosts: true
+  machines: {resource_pool: default, min_cpu: 1, min_memory_mib: 2048}
+workers:
+  - name: workers
+    size: 1
+    machines: {resource_pool: pool-a, min_cpu: 2, min_memory_mib: 2048}
+",
+    )
+}
+
+async fn apply(bench: &Bench, document: &ClusterDocument) {
+    let applied = told(bench.driver.apply(document, &ApplyOptions::new())).await;
+    let last = &applied.1[applied.1.len().saturating_sub(20)..];
+    applied
+        .0
+        .unwrap_or_else(|error| panic!("{error}\n{last:#?}"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_control_plane_runs_on_the_servers_of_another_cluster() {
+    let bench = bench().await;
+    let (hosts, guests) = (hosts(), guests());
+
+    let found = bench.driver.check(&guests).await;
+    let text = found.to_string();
+    assert!(!found.ok && text.contains("room for 0"), "{text}");
+    assert!(text.contains("E_CAPACITY"), "{text}");
+
+    apply(&bench, &hosts).await;
+    let region = bench.testbed.region();
+    let made = region.vm_hosts();
+    let made: Vec<_> = made
+        .iter()
+        .filter(|host| host.name.starts_with("lxd-host-"))
+        .collect();
+    assert_eq!(made.len(), 3, "{made:?}");
+
+    let found = bench.driver.check(&guests).await;
+    assert!(found.ok, "{found}");
+    let preview = bench.driver.preview(&guests).await.unwrap();
+    assert!(preview.feasible, "{preview}");
+    apply(&bench, &guests).await;
+    let machines = region.machines();
+    let virtual_machines = machines
+        .iter()
+        .filter(|machine| machine.hostname.starts_with("vm-guests-"));
+    let virtual_machines: Vec<_> = virtual_machines.collect();
+    assert_eq!(virtual_machines.len(), 3);
+    assert!(
+        virtual_machines
+            .iter()
+            .all(|machine| machine.status == "Deployed" && machine.cpu_count == 1)
+    );
+    // One on each host.
+    let left: Vec<u64> = region
+        .vm_hosts()
+        .iter()
+        .filter(|host| host.name.starts_with("lxd-host-"))
+        .map(|host| host.cores)
+        .collect();
+    let before: Vec<u64> = made.iter().map(|host| host.cores - 1).collect();
+    assert_eq!(left, before);
+
+    // What runs is as the documents say.
+    for document in [&hosts, &guests] {
+        let preview = bench.driver.preview(document).await.unwrap();
+        assert_eq!(
+            (preview.changes.as_slice(), preview.warnings.as_slice()),
+            (&[][..], &[][..])
+        );
+        let described = bench.driver.describe(&document.name).await.unwrap();
+        assert_eq!(described.vm_hosts, document.vm_hosts);
+        assert_eq!(
+            described.control_plane.on_vm_hosts,
+            document.control_plane.on_vm_hosts
+        );
+    }
+
+    // Whoever deletes the hosts first would take the guests with them.
+    let preview = bench.driver.preview_delete("hosts").await.unwrap();
+    assert_eq!(preview.blockers[0].code, "E_VM_HOST_IN_USE", "{preview}");
+    let refused = bench.driver.delete("hosts").await.unwrap_err();
+    assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
+    assert!(refused.message().contains("vm-guests-"), "{refused}");
+
+    // Larger virtual machines are other ones.
+    let mut larger = guests.clone();
+    larger.control_plane.machines.min_disk_gb = 61;
+    let preview = bench.driver.preview(&larger).await.unwrap();
+    assert!(
+        preview.changes.iter().any(Change::replaces_nodes),
+        "{preview}"
+    );
+
+    bench.driver.delete("guests").await.unwrap();
+    let gone = region.machines();
+    assert!(
+        gone.iter()
+            .all(|machine| !machine.hostname.starts_with("vm-guests-"))
+    );
+    bench.driver.delete("hosts").await.unwrap();
+    assert!(
+        region
+            .vm_hosts()
+            .iter()
+            .all(|host| !host.name.starts_with("lxd-host-"))
+    );
+}
+
+/// Palette and Cluster API would give such a server back without a word.
+#[tokio::test(flavor = "multi_thread")]
+async fn hosts_with_guests_are_not_taken_away_by_a_change() {
+    let bench = bench().await;
+    let mut hosts = hosts();
+    let mut workers = guests().workers.remove(0);
+    (hosts.control_plane.size, workers.size) = (1, 2);
+    hosts.control_plane.rolling_update = Strategy::ExpandFirst;
+    hosts.workers.push(workers);
+    apply(&bench, &hosts).await;
+    let mut guests = guests();
+    guests.workers.clear();
+    guests.control_plane.size = 1;
+    guests.control_plane.machines.resource_pool = "pool-a".to_owned();
+    apply(&bench, &guests).await;
+    let of_guests = |problems: &[Problem]| {
+        let found = problems.iter().find(|it| it.code == "E_VM_HOST_IN_USE");
+        found.map(|problem| problem.message.clone())
+    };
+
+    let (mut smaller, mut without) = (hosts.clone(), hosts.clone());
+    smaller.workers[0].size = 1;
+    without.workers.clear();
+    bench.testbed.history().clear();
+    let mut said = String::new();
+    for fewer in [&smaller, &without] {
+        let preview = bench.driver.preview(fewer).await.unwrap();
+        said = of_guests(&preview.blockers).unwrap_or_else(|| panic!("{preview}"));
+        assert!(said.contains("vm-guests-"), "{said}");
+        let approved = ApplyOptions::new()
+            .approve_repave(true)
+            .despite_blockers(true);
+        let refused = bench.driver.apply(fewer, &approved).await.unwrap_err();
+        assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
+    }
+    // A region that does not answer is not one without VM hosts.
+    let away = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", FaultKind::Refuse);
+    bench.testbed.faults().order(away);
+    let impatient = bench
+        .driver
+        .clone()
+        .watch(WatchOptions::new().timeout(Duration::from_secs(1)));
+    assert!(
+        impatient
+            .apply(&smaller, &ApplyOptions::new())
+            .await
+            .is_err()
+    );
+    assert!(impatient.delete("hosts").await.is_err());
+    bench.testbed.faults().clear();
+    assert_eq!(changes(&bench.testbed), Vec::<String>::new());
+
+    let mut other_key = hosts.clone();
+    other_key.ssh_keys.push(
+        "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl"
+            .to_owned(),
+    );
+    let preview = bench.driver.preview(&other_key).await.unwrap();
+    assert!(of_guests(&preview.warnings).is_some(), "{preview}");
+
+    let look = bench.driver.status("hosts").await.unwrap();
+    let empty = look.pool("workers").find(|node| !said.contains(&node.name));
+    smaller.workers[0].remove_first = vec![empty.unwrap().name.clone()];
+    apply(&bench, &smaller).await;
+    let guests = bench.driver.status("guests").await.unwrap();
+    assert!(
+        guests.nodes.len() == 1 && guests.nodes[0].ready,
+        "{guests:?}"
+    );
+}
+
+#[test]
+fn a_control_plane_is_a_host_or_runs_on_one() {
+    let mut both = hosts();
+    both.control_plane.on_vm_hosts = true;
+    let findings = both.check();
+    assert_eq!(
+        findings[0].path, "/control_plane/on_vm_hosts",
+        "{findings:?}"
+    );
+    assert_eq!(findings[0].severity, Severity::Error);
+}
+
+/// The provider puts a bridge on the card from which a server starts, and knows no other arrangement.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_server_that_starts_over_a_bond_is_named() {
+    let bench = bench().await;
+    let key = bench.testbed.maas_api_key().to_owned();
+    let maas = maas(&bench.testbed, &key);
+    let machine = maas.machines().find("node02").await.unwrap();
+    let card = machine.boot_interface.unwrap().id;
+    let interfaces = maas.interfaces(&machine.system_id);
+    let bond = interfaces.create_bond("bond0", &[card], &CreateBond::new());
+    let bond = bond.await.unwrap().id;
+    let options = LinkOptions::new().subnet(1);
+    let linked = interfaces.link_subnet(bond, LinkMode::Auto, &options);
+    linked.await.unwrap();
+    let text = bench.driver.check(&hosts()).await.to_string();
+    assert!(
+        text.contains("node02 is free, but it starts over the bond bond0"),
+        "{text}"
+    );
+    let mut without = hosts();
+    without.vm_hosts = false;
+    let text = bench.driver.check(&without).await.to_string();
+    assert!(!text.contains("node02"), "{text}");
+}
+
+/// MAAS 4 answers so.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_maas_without_vm_hosts_is_refused_with_that_reason() {
+    let bench = bench().await;
+    let missing = FaultKind::Status {
+        status: 404,
+        retry_after: None,
+        body: Some("Unknown API endpoint: /MAAS/api/2.0/vm-hosts/.".to_owned()),
+    };
+    bench
+        .testbed
+        .faults()
+        .order(Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", missing));
+    for document in [hosts(), guests()] {
+        let text = bench.driver.check(&document).await.to_string();
+        assert!(text.contains("this MAAS has no VM hosts"), "{text}");
+    }
+}
+
+/// The same with the controllers of Cluster API, and a stand-in for the provider that makes the machines.
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+#[ignore = "needs the programs that `make cluster-api` builds"]
+async fn virtual_machines_come_and_go_with_cluster_api() {
+    let management = Management::start().await;
+    let region = management.testbed.region();
+    let driver = management.driver("virtual");
+    let mut hosts = small("hosts", 1);
+    hosts.vm_hosts = true;
+    let created = driver.apply(&hosts, &ApplyOptions::new()).await.unwrap();
+    assert_eq!(created.look.nodes.len(), 2);
+    let mut guests = small("guests", 2);
+    guests.control_plane.on_vm_hosts = true;
+    guests.control_plane.machines = MachineRequirements::new("default", 1, 2048);
+    let preview = driver.preview(&guests).await.unwrap();
+    assert!(
+        preview.feasible && preview.warnings.iter().all(|it| it.code != "E_CAPACITY"),
+        "{preview}"
+    );
+    driver.apply(&guests, &ApplyOptions::new()).await.unwrap();
+    let is_virtual = |machine: &MachineSummary| machine.hostname.starts_with("vm-");
+    let machines = region.machines();
+    let made: Vec<_> = machines.iter().filter(|it| is_virtual(it)).collect();
+    assert_eq!(made.len(), 1, "{made:#?}");
+    assert_eq!(
+        (made[0].cpu_count, made[0].status.as_str()),
+        (1, "Deployed")
+    );
+    for same in [&hosts, &guests] {
+        let preview = driver.preview(same).await.unwrap();
+        assert!(preview.changes.is_empty(), "{preview}");
+        assert_eq!(
+            driver.describe(&same.name).await.unwrap().vm_hosts,
+            same.vm_hosts
+        );
+    }
+    let mut fewer = hosts.clone();
+    (fewer.vm_hosts, fewer.control_plane.machines.min_cpu) = (false, 1);
+    fewer.workers.clear();
+    let preview = driver.preview(&fewer).await.unwrap();
+    let is_of_guests = |problem: &Problem| problem.code == "E_VM_HOST_IN_USE";
+    assert!(preview.blockers.iter().any(is_of_guests), "{preview}");
+    let refused = driver.delete("hosts").await.unwrap_err();
+    assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
+    driver.delete("guests").await.unwrap();
+    driver.delete("hosts").await.unwrap();
+    assert!(!region.machines().iter().any(is_virtual));
+}

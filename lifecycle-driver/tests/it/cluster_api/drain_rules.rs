@@ -1,0 +1,129 @@
+//! Pods leave the servers of Cluster API's clusters by the rules of the management cluster: `MachineDrainRule`.
+
+use lifecycle_driver::pools::ServiceOptions;
+use serde_json::{Value, json};
+
+use crate::support::events::told;
+use crate::support::fake_management_cluster::{Management, with_worker};
+
+impl Management {
+    fn add_rule(&self, name: &str, spec: &Value) {
+        let rule = json!({"kind": "MachineDrainRule", "metadata": {"name": name}, "spec": spec});
+        let key = ("MachineDrainRule".to_owned(), name.to_owned());
+        self.objects.lock().unwrap().all.insert(key, rule);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pods_leave_a_server_by_the_rules_of_the_management_cluster() {
+    let (management, kubernetes, worker) = with_worker().await;
+    let of_app = |app: &str| json!([{"selector": {"matchLabels": {"app": app}}}]);
+    let of_team = json!([{"namespaceSelector": {"matchLabels": {"team": "storage"}}}]);
+    let control_plane = json!({"matchExpressions": [{"key": "cluster.x-k8s.io/control-plane", "operator": "Exists"}]});
+    let no_worker = json!([{"selector": control_plane}]);
+    let drain =
+        |behavior: &str, pods: &Value| json!({"drain": {"behavior": behavior}, "pods": pods});
+    management.add_rule("a-skip", &drain("Skip", &of_app("agent")));
+    management.add_rule("b-wait", &drain("WaitCompleted", &of_app("batch")));
+    // Only the first one by name counts.
+    management.add_rule(
+        "c-late",
+        &json!({"drain": {"behavior": "Drain", "order": 5}, "pods": of_app("db")}),
+    );
+    management.add_rule("d-skip", &drain("Skip", &of_app("db")));
+    management.add_rule("e-team", &drain("Skip", &of_team));
+    let mut others = drain("Skip", &json!([]));
+    others["machines"] = no_worker;
+    management.add_rule("f-control-plane", &others);
+
+    let place = |app: &str, drain: Option<&str>| {
+        let mut state = kubernetes.state();
+        let name = state.place(app, &worker, drain);
+        state.pods.get_mut(&name).unwrap()["metadata"]["labels"]["app"] = app.into();
+        name
+    };
+    let (agent, batch, db) = (
+        place("agent", None),
+        place("batch", None),
+        place("db", None),
+    );
+    // The label counts before the rules, but one that nobody knows does not.
+    let report = place("agent", Some("Wait-Completed"));
+    let (web, other) = (place("web", None), place("agent", Some("always")));
+    let disk = {
+        let mut state = kubernetes.state();
+        let team = json!({"team": "storage"});
+        state.namespaces.insert("shop".to_owned(), team);
+        state.serve();
+        let mut pods = state.pods.iter_mut();
+        let (name, pod) = pods.find(|(name, _)| name.starts_with("shop/")).unwrap();
+        pod["spec"]["nodeName"] = (&*worker).into();
+        name.clone()
+    };
+
+    let workers = management.driver.workers("edge");
+    let mut service = workers.service(&ServiceOptions::new());
+    let (mut waited, mut events) = (Vec::new(), Vec::new());
+    while let Some(event) = service.next().await {
+        events.push(event.to_string());
+        let text = events.last().unwrap();
+        if !text.contains("lets it run to its end") {
+            continue;
+        }
+        let mut state = kubernetes.state();
+        assert!(!state.left.contains(&db), "it leaves after the others");
+        for (name, why) in [
+            (&batch, "the MachineDrainRule b-wait"),
+            (&report, "the label"),
+        ] {
+            if text.contains(name.as_str()) {
+                assert!(text.contains(why), "{text}");
+                state.pods.get_mut(name).unwrap()["status"]["phase"] = "Succeeded".into();
+                waited.push(name.clone());
+            }
+        }
+    }
+    service
+        .finish()
+        .await
+        .unwrap_or_else(|error| panic!("{error}: {events:#?}"));
+    waited.sort();
+    assert_eq!(waited, [report.clone(), batch.clone()], "{events:#?}");
+    assert_eq!(
+        kubernetes.state().left,
+        [web, db],
+        "{agent} {other} {disk} stay"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn rules_that_cannot_be_read_are_named_beforehand() {
+    let (management, kubernetes, worker) = with_worker().await;
+    management.add_rule("all", &json!({"drain": {"behavior": "Skip"}}));
+    let pod = kubernetes.state().place("web", &worker, None);
+    let workers = management.driver.workers("edge");
+    let restart = ServiceOptions::new();
+    let warnings = async || {
+        let preview = workers.preview_service(&restart).await.unwrap();
+        assert!(preview.feasible(), "{preview}");
+        let warnings = preview.warnings.iter().filter(|it| it.code == "FORBIDDEN");
+        let warnings: Vec<String> = warnings.map(|it| it.message.clone()).collect();
+        warnings.join("\n")
+    };
+    assert_eq!(warnings().await, "");
+    kubernetes.state().forbidden = ["list namespaces".to_owned()].into();
+    assert!(warnings().await.contains("may not list namespaces"));
+    let refuse = |code| management.objects.lock().unwrap().no_drain_rules = Some(code);
+    refuse(403);
+    assert!(
+        warnings()
+            .await
+            .contains("may not list MachineDrainRules in lab")
+    );
+    // Cluster API before 1.9 has no such kind.
+    refuse(404);
+    assert_eq!(warnings().await, "");
+    let (serviced, events) = told(workers.service(&restart)).await;
+    assert_eq!(serviced.unwrap().machines, [worker], "{events:#?}");
+    assert_eq!(kubernetes.state().left, [pod]);
+}

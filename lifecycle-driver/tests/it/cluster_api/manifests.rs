@@ -1,0 +1,247 @@
+//! Clusters as manifests: with files, from running clusters, and checked against a simulated region.
+
+use std::fs;
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::tree::Positions;
+use lifecycle_driver::document::read_cluster;
+use lifecycle_driver::manifests::{Manifests, Options, check, document_of};
+use lifecycle_driver::{ApplyOptions, CheckName, CheckOutcome};
+use maas_client::{MachineFilter, MachineUpdate, NodeStatus};
+use sdk_transport::Error;
+
+use crate::support::documents::{EXAMPLE, changed, document};
+use crate::support::palette::bench;
+use crate::support::scaled_time::maas;
+
+/// Written by `palette-maas manifests examples/cluster.yaml`.
+const GOLDEN: &str = include_str!("../../../../examples/manifests.yaml");
+
+fn of(text: &str, file: &str) -> Result<Manifests, Error> {
+    let (document, positions) = read_cluster(text).unwrap();
+    Manifests::of(&document, &positions, file, &Options::new())
+}
+
+#[test]
+fn the_example_works_as_it_is() {
+    let manifests = of(EXAMPLE, "examples/cluster.yaml").unwrap();
+    assert_eq!(manifests.yaml, GOLDEN);
+    let left_out: Vec<&str> = manifests
+        .warnings
+        .iter()
+        .map(|warning| warning.path.as_str())
+        .collect();
+    let expected = [
+        "/cluster_profile",
+        "/cloud_account",
+        "/image",
+        "/network/machine_subnet",
+        "/control_plane/machines/min_disk_gb",
+        "/workers/0/machines/min_disk_gb",
+        "/features/machine_management",
+        "/features/scan_policy",
+        "/features/backup_policy",
+        "/addons",
+    ];
+    assert_eq!(left_out, expected);
+    for warning in &manifests.warnings {
+        assert!(!warning.hint.is_empty(), "{warning}");
+        assert!(warning.position.is_some(), "{warning}");
+    }
+}
+
+#[test]
+fn the_example_comes_back_with_all_that_manifests_can_hold() {
+    let (read, warnings) = document_of(GOLDEN, "manifests.yaml").unwrap();
+    assert_eq!(warnings, []);
+    let (mut expected, _) = document();
+    expected.managed_by = ManagedBy::ClusterApi;
+    (expected.cluster_profile, expected.cloud_account) = (None, None);
+    expected.features = lifecycle_core::spec::Features::default();
+    expected.network.machine_subnet = None;
+    expected.control_plane.machines.min_disk_gb = 0;
+    expected.workers[0].machines.min_disk_gb = 0;
+    assert_eq!(read, expected);
+}
+
+#[test]
+fn addons_lie_beside_the_document() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("cluster.yaml").display().to_string();
+    let plugin = "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: cni\n";
+    fs::write(folder.path().join("cni.yaml"), plugin).unwrap();
+    fs::write(folder.path().join("page.html"), "<html>\n<p>404\n</html>\n").unwrap();
+    let with = |addon: &str| of(&format!("{EXAMPLE}\naddons: [\"{addon}\"]\n"), &file);
+
+    let manifests = with("cni.yaml").unwrap();
+    let mut objects = manifests.objects.iter();
+    let config = objects
+        .find(|object| object["kind"] == "ConfigMap")
+        .unwrap();
+    assert_eq!(config["data"]["addon-1.yaml"], plugin);
+    assert!(
+        !manifests
+            .warnings
+            .iter()
+            .any(|warning| warning.path == "/addons")
+    );
+
+    let refused = |addon: &str| with(addon).unwrap_err().to_string();
+    assert!(refused("calico.yaml").contains("cannot read"));
+    assert!(refused("page.html").contains("page.html"));
+    assert!(
+        refused("https://example.com/calico.yaml")
+            .contains("curl -LO https://example.com/calico.yaml")
+    );
+}
+
+#[test]
+fn all_that_is_wrong_has_its_line() {
+    let text = EXAMPLE.replacen("image: ubuntu/jammy\n", "", 1).replacen(
+        "on_no_spare: wait",
+        "on_no_spare: refuse",
+        1,
+    );
+    let error = of(&text, "cluster.yaml").unwrap_err();
+    let problems = error.details().unwrap()["problems"].as_array().unwrap();
+    assert_eq!(problems.len(), 2, "{error}");
+    let line = text[..text.find("on_no_spare: refuse").unwrap()]
+        .lines()
+        .count();
+    assert!(
+        error.to_string().contains(&format!("cluster.yaml:{line}:")),
+        "{error}"
+    );
+}
+
+/// As people write it: variables have no value yet.
+#[test]
+fn a_template_is_to_be_filled_in_first() {
+    let template =
+        "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: \"${NAME}\"}\n";
+    let error = document_of(template, "template.yaml").unwrap_err();
+    assert!(error.to_string().contains("NAME"), "{error}");
+    let broken = "spec:\n  tags: [ ${ TAG } ]\n";
+    let error = document_of(broken, "template.yaml").unwrap_err();
+    assert!(
+        error.hint().unwrap_or_default().contains("envsubst"),
+        "{error}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn palette_leaves_a_cluster_of_cluster_api_alone() {
+    let bench = bench().await;
+    let (mut document, positions) = document();
+    document.managed_by = ManagedBy::ClusterApi;
+    let error = bench
+        .driver
+        .apply((&document, &positions), &ApplyOptions::new())
+        .await
+        .unwrap_err();
+    assert!(
+        error.to_string().contains("carried out by Cluster API"),
+        "{error}"
+    );
+    assert_eq!(crate::support::requests::changes(&bench.testbed), [""; 0]);
+}
+
+/// The way out: a cluster that Palette runs, as manifests.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cluster_in_palette_becomes_manifests() {
+    let bench = bench().await;
+    let (document, positions) = document();
+    let created = bench
+        .driver
+        .apply((&document, &positions), &ApplyOptions::new());
+    created.await.unwrap();
+    let described = bench
+        .driver
+        .describe_for_cluster_api(&document.name)
+        .await
+        .unwrap();
+    // What MAAS has deployed: in Palette the profile decides.
+    let client = maas(&bench.testbed, bench.testbed.maas_api_key());
+    let node = &bench.driver.status(&document.name).await.unwrap().nodes[0].name;
+    let machines = client.machines();
+    let named = MachineFilter::new().hostname([node.clone()]);
+    let machine = machines.list(&named).await.unwrap()[0].clone();
+    let deployed = format!("{}/{}", machine.osystem, machine.distro_series);
+    assert_eq!(described.image, Some(deployed));
+    assert_eq!(described.kubernetes_version, document.kubernetes_version);
+    let manifests = Manifests::of(&described, &Positions::default(), "", &Options::new()).unwrap();
+    let (read, _) = document_of(&manifests.yaml, "manifests.yaml").unwrap();
+    assert_eq!(read.workers[0].size, document.workers[0].size);
+    assert_eq!(
+        read.control_plane.machines.availability_zones,
+        document.control_plane.machines.availability_zones
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn maas_is_asked_before_machines_are_taken() {
+    let bench = bench().await;
+    let administrator = maas(&bench.testbed, bench.testbed.maas_api_key());
+    let (document, positions) = document();
+    let found = check(&administrator, &document, &positions).await;
+    assert!(found.is_ok(), "{found}");
+    assert_eq!(crate::support::requests::changes(&bench.testbed), [""; 0]);
+
+    for (from, to, name, says) in [
+        (
+            "image: ubuntu/jammy",
+            "image: custom/u-2204-0-k-1328-0",
+            CheckName::Image,
+            "MAAS has no image",
+        ),
+        (
+            "domain: lab.test",
+            "domain: lab.tset",
+            CheckName::Domain,
+            "did you mean",
+        ),
+        (
+            "resource_pool: pool-a",
+            "resource_pool: pool-z",
+            CheckName::Placement,
+            "no resource pool pool-z",
+        ),
+        ("min_cpu: 8", "min_cpu: 512", CheckName::Machines, "missing"),
+    ] {
+        let (document, positions) = changed(from, to);
+        let found = check(&administrator, &document, &positions).await;
+        let failed = found.check(name).unwrap();
+        assert_eq!(failed.outcome, CheckOutcome::Failed, "{found}");
+        assert!(found.to_string().contains(says), "{found}");
+    }
+
+    let machines = administrator.machines();
+    let free = MachineFilter::new()
+        .status([NodeStatus::Ready])
+        .pool(["pool-a"]);
+    let free = machines.list(&free).await.unwrap();
+    let fits = |it: &&maas_client::Machine| it.cpu_count >= 8 && it.memory >= 16384;
+    let free = free.iter().find(fits).unwrap();
+    let told = format!("whether {} is on", free.hostname);
+    let before = check(&administrator, &document, &positions).await;
+    assert!(!before.to_string().contains(&told), "{before}");
+    let by_hand = MachineUpdate::new().power_type("manual");
+    administrator
+        .machine(&free.system_id)
+        .update(&by_hand)
+        .await
+        .unwrap();
+    let found = check(&administrator, &document, &positions).await;
+    assert!(
+        found.is_ok() && found.to_string().contains(&told),
+        "{found}"
+    );
+
+    let user = maas(&bench.testbed, bench.testbed.maas_user_api_key());
+    let found = check(&user, &document, &positions).await;
+    assert_eq!(
+        found.check(CheckName::MaasKey).unwrap().outcome,
+        CheckOutcome::Failed,
+        "{found}"
+    );
+}

@@ -1,0 +1,250 @@
+//! Pods leave a server that is serviced as they leave one that Cluster API's real controllers give back.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use lifecycle_core::OnDrainDeadline;
+use lifecycle_driver::ApplyOptions;
+use lifecycle_driver::pools::ServiceOptions;
+use serde_json::{Value, json};
+
+use crate::support::documents::small;
+use crate::support::events::{texts, told};
+use crate::support::real_management_cluster::Management;
+use crate::support::requests::powers_off;
+
+/// Cluster API looks at a drain every 20 seconds.
+const LONGEST: Duration = Duration::from_secs(120);
+const PODS: &str = "/api/v1/namespaces/shop/pods";
+const BUDGETS: &str = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets";
+const ATTACHMENTS: &str = "/apis/storage.k8s.io/v1/volumeattachments";
+
+/// The cluster `drained` in the namespace `lab`, and one of its workers.
+struct Worker<'m> {
+    management: &'m Management,
+    hostname: String,
+}
+
+/// Rules of the management cluster, by name.
+fn rules() -> Vec<(&'static str, Value)> {
+    let of = |app: &str| json!([{"selector": {"matchLabels": {"app": app}}}]);
+    let mut of_shop = of("batch");
+    of_shop[0]["namespaceSelector"] = json!({"matchLabels": {"team": "web"}});
+    let of_control_plane = json!({"matchExpressions": [{"key": "cluster.x-k8s.io/control-plane", "operator": "Exists"}]});
+    vec![
+        (
+            "a-agents",
+            json!({"drain": {"behavior": "Skip"}, "pods": of("agent")}),
+        ),
+        (
+            "b-batch",
+            json!({"drain": {"behavior": "WaitCompleted"}, "pods": of_shop}),
+        ),
+        (
+            "c-databases",
+            json!({"drain": {"behavior": "Drain", "order": 5}, "pods": of("db")}),
+        ),
+        (
+            "d-databases",
+            json!({"drain": {"behavior": "Skip"}, "pods": of("db")}),
+        ),
+        (
+            "e-others",
+            json!({"drain": {"behavior": "Skip"}, "machines": [{"selector": of_control_plane}]}),
+        ),
+    ]
+}
+
+impl Worker<'_> {
+    async fn call(&self, method: &str, path: &str, body: Option<Value>) -> Value {
+        let cluster = Some("lab-drained");
+        self.management.call_of(cluster, method, path, body).await
+    }
+
+    /// A pod that runs there, with this label for drains and this claim.
+    async fn run(&self, app: &str, label: Option<&str>, claim: Option<&str>) {
+        let mut labels = json!({"app": app});
+        if let Some(label) = label {
+            labels["cluster.x-k8s.io/drain"] = label.into();
+        }
+        let volumes = claim
+            .map(|claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}));
+        let pod = json!({
+            "metadata": {"name": app, "labels": labels}, "status": {"phase": "Running"},
+            "spec": {"nodeName": self.hostname, "containers": [{"name": app}], "volumes": Vec::from_iter(volumes)},
+        });
+        self.call("POST", PODS, Some(pod)).await;
+    }
+
+    /// Pods of every kind, two budgets for one of them, and two volumes, one of which belongs to a pod that stays.
+    async fn fill(&self) {
+        self.run("agent", None, None).await;
+        self.run("daemon", Some("skip"), Some("of-daemon")).await;
+        self.run("api", None, None).await;
+        self.run("web", None, None).await;
+        self.run("batch", None, None).await;
+        self.run("report", Some("wait-completed"), None).await;
+        self.run("db", None, Some("of-db")).await;
+        for name in ["one", "two"] {
+            let selector = json!({"matchLabels": {"app": "web"}});
+            let budget = json!({"metadata": {"name": name}, "spec": {"selector": selector}, "status": {"disruptionsAllowed": 1}});
+            self.call("POST", BUDGETS, Some(budget)).await;
+        }
+        let mut attached = Vec::new();
+        for claim in ["of-daemon", "of-db"] {
+            let source = json!({"persistentVolumeName": claim});
+            let attachment = json!({
+                "metadata": {"name": claim}, "status": {"attached": true},
+                "spec": {"attacher": "disks", "nodeName": self.hostname, "source": source},
+            });
+            self.call("POST", ATTACHMENTS, Some(attachment)).await;
+            attached.push(
+                json!({"name": format!("kubernetes.io/csi/disks^{claim}"), "devicePath": ""}),
+            );
+        }
+        self.attach(json!(attached)).await;
+    }
+
+    async fn attach(&self, volumes: Value) {
+        let path = format!("/api/v1/nodes/{}", self.hostname);
+        let change = json!({"status": {"volumesAttached": volumes}});
+        self.call("PATCH", &path, Some(change)).await;
+    }
+
+    /// Waits until only these pods are left there, which another drainer would leave, too.
+    async fn left(&self, expected: &[&str]) {
+        let began = std::time::Instant::now();
+        loop {
+            let pods = self.call("GET", PODS, None).await;
+            let pods = pods["items"].as_array().unwrap().iter();
+            let names = pods.map(|pod| pod["metadata"]["name"].as_str().unwrap().to_owned());
+            let names: BTreeSet<String> = names.collect();
+            let is_kept = expected.iter().all(|name| names.contains(*name));
+            assert!(is_kept, "{expected:?} should be there: {names:?}");
+            if names.len() == expected.len() {
+                return;
+            }
+            assert!(began.elapsed() < LONGEST, "{names:?}, and not {expected:?}");
+            tokio::time::sleep(Duration::from_millis(300)).await;
+        }
+    }
+
+    /// Takes away what keeps the pods there, one after the other. Then only a volume does.
+    async fn let_go(&self) {
+        self.left(&["agent", "batch", "daemon", "db", "report", "web"])
+            .await;
+        for pod in ["batch", "report"] {
+            self.call("DELETE", &format!("{PODS}/{pod}"), None).await;
+        }
+        // The database waits for whoever leaves before it.
+        tokio::time::sleep(Duration::from_secs(4)).await;
+        self.left(&["agent", "daemon", "db", "web"]).await;
+        self.call("DELETE", &format!("{BUDGETS}/two"), None).await;
+        self.left(&["agent", "daemon"]).await;
+    }
+
+    async fn detach(&self) {
+        self.attach(json!([{"name": "kubernetes.io/csi/disks^of-daemon", "devicePath": ""}]))
+            .await;
+        self.call("DELETE", &format!("{ATTACHMENTS}/of-db"), None)
+            .await;
+    }
+
+    async fn started(&self) -> Value {
+        let node = self
+            .call("GET", &format!("/api/v1/nodes/{}", self.hostname), None)
+            .await;
+        node["status"]["nodeInfo"]["bootID"].clone()
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+#[ignore = "needs the programs that `make cluster-api` builds"]
+async fn pods_leave_a_serviced_server_as_with_the_real_controllers() {
+    let management = Management::start().await;
+    let driver = management.driver("lab");
+    let mut wanted = small("drained", 1);
+    // An hour lasts six seconds for the driver. Cluster API knows no deadline that does not force pods.
+    let pool = &mut wanted.workers[0];
+    (pool.drain_deadline_s, pool.on_drain_deadline) = (10_000_000, OnDrainDeadline::Force);
+    let applied = driver.apply(&wanted, &ApplyOptions::new()).await.unwrap();
+    let api = "/apis/cluster.x-k8s.io/v1beta2/namespaces/lab";
+    for (name, spec) in rules() {
+        let rule = json!({"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "MachineDrainRule", "metadata": {"name": name}, "spec": spec});
+        management
+            .call("POST", &format!("{api}/machinedrainrules"), Some(rule))
+            .await;
+    }
+    let mut nodes = applied.look.nodes.iter();
+    let node = nodes.find(|node| node.pool != "control-plane").unwrap();
+    let worker = Worker {
+        management: &management,
+        hostname: node.name.clone(),
+    };
+    let namespace = json!({"metadata": {"name": "shop", "labels": {"team": "web"}}});
+    worker
+        .call("POST", "/api/v1/namespaces", Some(namespace))
+        .await;
+    for claim in ["of-daemon", "of-db"] {
+        let of = json!({"kind": "PersistentVolumeClaim", "namespace": "shop", "name": claim});
+        let csi = json!({"driver": "disks", "volumeHandle": claim});
+        let volume = json!({"metadata": {"name": claim}, "spec": {"claimRef": of, "csi": csi}});
+        worker
+            .call("POST", "/api/v1/persistentvolumes", Some(volume))
+            .await;
+    }
+
+    worker.fill().await;
+    let before = worker.started().await;
+    let workers = driver.workers("drained");
+    let workers = workers.shut_down(powers_off(&management.testbed));
+    let service = told(workers.service(&ServiceOptions::new()));
+    let helping = async {
+        worker.let_go().await;
+        // So many polls that it would have been restarted.
+        tokio::time::sleep(Duration::from_secs(4)).await;
+        assert_eq!(worker.started().await, before, "it keeps its power");
+        worker.detach().await;
+    };
+    let ((serviced, events), ()) = tokio::join!(service, helping);
+    let events = texts(&events);
+    println!("{events}");
+    assert_eq!(
+        serviced.unwrap().machines,
+        std::slice::from_ref(&worker.hostname),
+        "{events}"
+    );
+    assert_ne!(worker.started().await, before, "{events}");
+    for told in [
+        "more than one PodDisruptionBudget",
+        "the MachineDrainRule b-batch",
+        "a volume is still attached",
+    ] {
+        assert!(events.contains(told), "{told}: {events}");
+    }
+
+    // The same once more, and Cluster API gives the server back.
+    for path in [PODS, BUDGETS, ATTACHMENTS] {
+        worker.call("DELETE", path, None).await;
+    }
+    worker.fill().await;
+    let machines = management
+        .call("GET", &format!("{api}/machines"), None)
+        .await;
+    let mut machines = machines["items"].as_array().unwrap().iter();
+    let machine = machines.find(|it| it["status"]["nodeRef"]["name"] == *worker.hostname);
+    let name = machine.unwrap()["metadata"]["name"].as_str().unwrap();
+    let path = format!("{api}/machines/{name}");
+    management.call("DELETE", &path, None).await;
+    worker.let_go().await;
+    loop {
+        let machine = management.call("GET", &path, None).await;
+        if machine.to_string().contains("WaitingForVolumeDetach") {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(300)).await;
+    }
+    worker.detach().await;
+    let deleted = driver.delete("drained").await.unwrap();
+    assert!(deleted.leftovers.is_empty(), "{deleted}");
+}

@@ -1,0 +1,450 @@
+//! Clusters through Cluster API, with its real controllers. `make cluster-api` builds what this needs, and runs it.
+
+use std::collections::BTreeSet;
+use std::io::Write as _;
+use std::time::Duration;
+
+use lifecycle_core::spec::{ClusterDocument, KubernetesWorkers};
+use lifecycle_driver::pools::ServiceOptions;
+use lifecycle_driver::{APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterApiDriver};
+use maas_client::{MachineFilter, NodeStatus, UploadOptions};
+use sdk_transport::{Error, ErrorKind};
+use serde_json::json;
+
+use crate::support::documents::small;
+use crate::support::events::{texts, told};
+use crate::support::pools::{driver_of, held, pools};
+use crate::support::real_management_cluster::Management;
+use crate::support::requests::{check_power, powers_off};
+use crate::support::scaled_time::maas;
+
+async fn apply(driver: &ClusterApiDriver, document: &ClusterDocument) -> AppliedCluster {
+    driver.apply(document, &ApplyOptions::new()).await.unwrap()
+}
+
+/// The same where machines are replaced, which somebody has to approve.
+async fn replace(driver: &ClusterApiDriver, document: &ClusterDocument) -> AppliedCluster {
+    let refused = driver.apply(document, &ApplyOptions::new()).await;
+    assert_eq!(refused.unwrap_err().code(), APPROVAL_NEEDED);
+    let approved = ApplyOptions::new().approve_repave(true);
+    driver.apply(document, &approved).await.unwrap()
+}
+
+fn uids(cluster: &AppliedCluster) -> BTreeSet<String> {
+    let nodes = cluster.look.nodes.iter();
+    assert!(nodes.clone().all(|node| node.ready), "{cluster}");
+    nodes.map(|node| node.uid.clone()).collect()
+}
+
+/// Created, applied again, grown, rolled, upgraded over several minor versions, and deleted.
+async fn a_whole_life(management: &Management) {
+    let driver = management.driver("life");
+    let key = management.testbed.maas_api_key().to_owned();
+    let maas = maas(&management.testbed, &key);
+    let mut image = tempfile::NamedTempFile::new().unwrap();
+    for name in ["custom/u-2204-0-k-1335-0", "custom/u-2204-0-k-1341-0"] {
+        image.write_all(name.as_bytes()).unwrap();
+        let path = image.path().to_str().unwrap();
+        let (images, options) = (maas.boot_resources(), UploadOptions::new());
+        let uploaded = images.upload(name, "amd64/generic", path, &options);
+        uploaded.await.unwrap();
+    }
+    let mut wanted = small("edge", 2);
+    let addon = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "plugin", "namespace": "default"}});
+    wanted.addons = vec![format!("---\n{addon}\n")];
+    let preview = driver.preview(&wanted).await.unwrap();
+    assert!(
+        preview.is_new && preview.plan.duration_p50_s > 600,
+        "{preview}"
+    );
+    let created = apply(&driver, &wanted).await;
+    assert!(created.is_new && created.look.is_running_and_healthy());
+    let first = uids(&created);
+    assert_eq!(first.len(), 3);
+
+    let path =
+        "/apis/addons.cluster.x-k8s.io/v1beta2/namespaces/life/clusterresourcesetbindings/edge";
+    let binding = management.call("GET", path, None).await;
+    let applied = binding.pointer("/spec/bindings/0/resources/0/applied");
+    assert_eq!(applied, Some(&json!(true)), "{binding}");
+
+    // The same again changes nothing, and neither does what `describe` writes.
+    for same in [wanted.clone(), driver.describe("edge").await.unwrap()] {
+        let preview = driver.preview(&same).await.unwrap();
+        assert!(preview.feasible && preview.changes.is_empty(), "{preview}");
+        assert_eq!(uids(&apply(&driver, &same).await), first);
+    }
+
+    wanted.workers[0].size = 3;
+    let mut canary = wanted.workers[0].clone();
+    (canary.name, canary.size) = ("canary".to_owned(), 1);
+    wanted.workers.push(canary);
+    wanted.update_order = vec!["canary".to_owned()];
+    let preview = driver.preview(&wanted).await.unwrap();
+    assert!(preview.replaces.is_empty(), "{preview}");
+    let grown = apply(&driver, &wanted).await;
+    assert!(uids(&grown).is_superset(&first) && grown.look.nodes.len() == 5);
+
+    // Another template for the workers: their machines are replaced, the control plane stays.
+    wanted.workers[0].machines.min_cpu += 1;
+    let preview = driver.preview(&wanted).await.unwrap();
+    assert_eq!(preview.replaces.len(), 3, "{preview}");
+    assert!(preview.plan.duration_p50_s > 600, "{preview}");
+    let rolled = uids(&replace(&driver, &wanted).await);
+    assert_eq!(rolled.intersection(&uids(&grown)).count(), 2);
+
+    // Two minor versions further, over the one between.
+    wanted.kubernetes_version = "1.34.1".parse().ok();
+    wanted.image = Some("custom/u-2204-0-k-1341-0".to_owned());
+    let approved = ApplyOptions::new().approve_repave(true);
+    let (upgraded, events) = told(driver.apply(&wanted, &approved)).await;
+    let upgraded = upgraded.unwrap();
+    assert!(uids(&upgraded).is_disjoint(&rolled));
+    let steps = texts(&events);
+    let order = [
+        "machines, with Kubernetes 1.33.5",
+        "machines, with Kubernetes 1.34.1",
+        "worker pools for canary, with Kubernetes 1.34.1",
+        "worker pools for workers, with Kubernetes 1.34.1",
+    ];
+    let places = order.map(|step| steps.find(step).expect(step));
+    assert!(places.is_sorted(), "{steps}");
+    let current = driver.describe("edge").await.unwrap();
+    assert_eq!(current.kubernetes_version, wanted.kubernetes_version);
+
+    // A smaller pool loses the node that is named.
+    let mut nodes = upgraded.look.nodes.iter();
+    let named = nodes.rfind(|node| node.pool == "workers").unwrap();
+    (wanted.workers[0].size, wanted.workers[0].remove_first) = (2, vec![named.name.clone()]);
+    let preview = driver.preview(&wanted).await.unwrap().to_string();
+    assert!(
+        preview.contains(&format!("without {}", named.name)),
+        "{preview}"
+    );
+    let smaller = uids(&apply(&driver, &wanted).await);
+    assert!(smaller.len() == 4 && !smaller.contains(&named.uid));
+
+    let kubeconfig = driver.kubeconfig("edge").await.unwrap();
+    assert!(kubeconfig.expose().contains("server: https://127.0.0.1"));
+    let deleted = driver.delete("edge").await.unwrap();
+    assert!(deleted.leftovers.is_empty(), "{deleted}");
+    assert!(deleted.machines.iter().all(|machine| machine.back));
+    let kinds = ("infrastructure.cluster.x-k8s.io/v1beta1", "maasmachines");
+    assert!(management.names(kinds.0, "life", kinds.1).await.is_empty());
+    let error = driver.delete("edge").await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::NotFound);
+}
+
+/// Without a free machine a cluster waits, says why, and goes on after an interruption.
+async fn no_spare_machine(management: &Management) {
+    let driver = management.driver("spare");
+    let mut wanted = small("large", 1);
+    wanted.workers[0].machines.min_cpu = 500;
+    let error = refusal(driver.apply(&wanted, &ApplyOptions::new()).await);
+    assert!(
+        error.contains("1 missing. Cluster API would wait"),
+        "{error}"
+    );
+    let mut waiting = driver.apply(&wanted, &ApplyOptions::new().despite_blockers(true));
+    let mut said = String::new();
+    while !said.contains("no machine with 500 CPUs and 8192 MiB is free in resource pool default") {
+        said = waiting.next().await.expect("it waits").to_string();
+    }
+    let left = waiting.left().to_string();
+    assert!(left.contains("`apply` again waits for large"), "{left}");
+    drop(waiting);
+    // Asking for less replaces the machine that never came.
+    wanted.workers[0].machines.min_cpu = 2;
+    let applied = apply(&driver, &wanted).await;
+    assert!(!applied.is_new);
+    assert_eq!(uids(&applied).len(), 2);
+    driver.delete("large").await.unwrap();
+}
+
+/// An image that MAAS lacks would have machines taken and released without end: nothing is applied.
+async fn a_missing_image(management: &Management) {
+    let driver = management.driver("image");
+    let mut wanted = small("blind", 1);
+    wanted.image = Some("ubuntu/jamy".to_owned());
+    let error = driver.apply(&wanted, &ApplyOptions::new()).await;
+    let error = error.unwrap_err();
+    assert!(
+        error.to_string().contains("MAAS has no image ubuntu/jamy"),
+        "{error}"
+    );
+    assert!(
+        error.to_string().contains("did you mean `ubuntu/jammy`?"),
+        "{error}"
+    );
+    assert!(
+        management
+            .names("cluster.x-k8s.io/v1beta2", "image", "clusters")
+            .await
+            .is_empty()
+    );
+}
+
+/// While a controller restarts, writes of its kinds fail; they are repeated.
+async fn a_controller_restarts(management: &Management) {
+    let driver = management.driver("restart");
+    let wanted = small("patient", 1);
+    let (applied, ()) = tokio::join!(
+        driver.apply(&wanted, &ApplyOptions::new()),
+        management.restart("controlplane", "5"),
+    );
+    assert_eq!(uids(&applied.unwrap()).len(), 2);
+    driver.delete("patient").await.unwrap();
+}
+
+fn refusal(outcome: Result<AppliedCluster, Error>) -> String {
+    outcome.unwrap_err().to_string()
+}
+
+/// What belongs to others is neither overwritten nor deleted.
+async fn things_of_others(management: &Management) {
+    let driver = management.driver("others");
+    let mut wanted = small("shared", 1);
+    apply(&driver, &wanted).await;
+    let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/others";
+    let pool = format!("{path}/machinedeployments/shared-workers?fieldManager=somebody");
+    let change = json!({"spec": {"replicas": 2}});
+    management.call("PATCH", &pool, Some(change)).await;
+    wanted.workers[0].size = 3;
+    let error = refusal(driver.apply(&wanted, &ApplyOptions::new()).await);
+    assert!(
+        error.contains("MachineDeployment shared-workers: somebody keeps spec.replicas"),
+        "{error}"
+    );
+
+    let reference =
+        |group: &str, kind: &str| json!({"apiGroup": group, "kind": kind, "name": "other"});
+    let cluster = json!({
+        "apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "metadata": {"name": "other"},
+        "spec": {
+            "infrastructureRef": reference("infrastructure.cluster.x-k8s.io", "MaasCluster"),
+            "controlPlaneRef": reference("controlplane.cluster.x-k8s.io", "KubeadmControlPlane"),
+        },
+    });
+    management
+        .call("POST", &format!("{path}/clusters"), Some(cluster))
+        .await;
+    let error = refusal(driver.apply(&small("other", 1), &ApplyOptions::new()).await);
+    assert!(error.contains("another cluster named other"), "{error}");
+    let error = driver.delete("other").await.unwrap_err();
+    assert!(
+        error.to_string().contains("was not made from a document"),
+        "{error}"
+    );
+    driver.delete("shared").await.unwrap();
+}
+
+/// A cluster as Argo CD makes it from the manifests in a repository.
+async fn made_by_argo(management: &Management) -> ClusterDocument {
+    let mut wanted = small("kept", 0);
+    wanted.workers.clear();
+    management.create_namespace("followed", json!([])).await;
+    let options = cluster_api::Options::new().namespace("followed");
+    let manifests = cluster_api::manifests(&wanted, &options).unwrap();
+    for object in manifests.objects {
+        management.create_as("argocd-controller", object).await;
+    }
+    wanted
+}
+
+/// What Argo CD keeps as its repository says is not deleted, and nothing of it is overwritten.
+async fn what_argo_keeps(management: &Management, mut wanted: ClusterDocument) {
+    let driver = management.driver("followed");
+    let error = driver.delete("kept").await.unwrap_err().to_string();
+    assert!(error.contains("Argo CD keeps kept"), "{error}");
+    let applied = apply(&driver, &wanted).await;
+    assert!(!applied.is_new && applied.changes.is_empty(), "{applied}");
+    wanted.control_plane.machines.min_cpu += 1;
+    let error = refusal(driver.apply(&wanted, &ApplyOptions::new()).await);
+    let kept = "argocd-controller keeps spec.machineTemplate.spec.infrastructureRef.name";
+    assert!(error.contains(kept), "{error}");
+    // Whoever deletes it there has `delete` wait for the machines.
+    let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/followed/clusters/kept";
+    management.call("DELETE", path, None).await;
+    let deleted = driver.delete("kept").await.unwrap();
+    assert!(deleted.leftovers.is_empty(), "{deleted}");
+}
+
+/// Nothing is applied into a namespace that is being deleted.
+async fn a_namespace_that_goes(management: &Management) {
+    let finalizers = json!(["example.com/waits"]);
+    management.create_namespace("going", finalizers).await;
+    let path = "/api/v1/namespaces/going";
+    management.call("DELETE", path, None).await;
+    let driver = management.driver("going");
+    let error = refusal(driver.apply(&small("late", 1), &ApplyOptions::new()).await);
+    assert!(
+        error.contains("the namespace going is being deleted"),
+        "{error}"
+    );
+    let clusters = management.names("cluster.x-k8s.io/v1beta2", "going", "clusters");
+    assert!(clusters.await.is_empty());
+}
+
+/// Machine pools whose workers are nodes of this API server: cordoned, drained and deleted.
+async fn workers_of_machine_pools(management: &Management) {
+    let (driver, client) = driver_of(&management.testbed);
+    let workers = |size: u32| {
+        let mut file = pools(size, "a: 1");
+        file.document.kubernetes = Some(KubernetesWorkers {
+            kubeconfig: management.kubeconfig.display().to_string(),
+            context: None,
+        });
+        file.document.pools[0].ready.within_s = 10_000_000;
+        file
+    };
+    let joining = async {
+        loop {
+            let Some(host) = held(&client).await.into_iter().next() else {
+                tokio::time::sleep(Duration::from_millis(200)).await;
+                continue;
+            };
+            let ready = json!([{"type": "Ready", "status": "True"}]);
+            let node = json!({"metadata": {"name": host}, "status": {"conditions": ready}});
+            management.call("POST", "/api/v1/nodes", Some(node)).await;
+            let pod = json!({
+                "metadata": {"name": "ended"}, "status": {"phase": "Succeeded"},
+                "spec": {"nodeName": host, "containers": [{"name": "ended"}]},
+            });
+            let pods = "/api/v1/namespaces/default/pods";
+            management.call("POST", pods, Some(pod)).await;
+            return host;
+        }
+    };
+    let one = workers(1);
+    let (applied, host) = tokio::join!(driver.apply(&one), joining);
+    applied.unwrap();
+    let path = format!("/api/v1/nodes/{host}");
+    let node = management.call("GET", &path, None).await;
+    let whose = node["metadata"]["annotations"].to_string();
+    assert!(whose.contains("lab/storage/"), "{node}");
+    let (applied, events) = told(driver.apply(&workers(0))).await;
+    applied.unwrap();
+    let events = texts(&events);
+    let drained = format!("cordoning and draining {host}");
+    assert!(events.contains(&drained), "{events}");
+    let nodes = management.call("GET", "/api/v1/nodes", None).await;
+    assert_eq!(nodes["items"], json!([]));
+}
+
+/// Workers are away for longer than their health check allows, and none is replaced.
+async fn servers_out_of_service(management: &Management) {
+    let driver = management.driver("tended");
+    let before = uids(&apply(&driver, &small("tended", 2)).await);
+    let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/tended/machinehealthchecks";
+    let lost = ["False", "Unknown"]
+        .map(|status| json!({"type": "Ready", "status": status, "timeoutSeconds": 1}));
+    let change = json!({"spec": {"checks": {"unhealthyNodeConditions": lost}}});
+    let path = format!("{path}/tended-workers");
+    management.call("PATCH", &path, Some(change)).await;
+
+    let workers = driver.workers("tended");
+    let workers = workers.shut_down(powers_off(&management.testbed));
+    let restart = ServiceOptions::new();
+    management.testbed.history().clear();
+    let preview = workers.preview_service(&restart).await.unwrap();
+    assert!(
+        preview.feasible() && preview.machines.len() == 2,
+        "{preview}"
+    );
+    let restarted = workers.service(&restart).await.unwrap();
+    assert_eq!(restarted.machines, preview.machines);
+
+    let region = management.testbed.region();
+    let (first, message) = (&preview.machines[0], "bit 3 is stuck");
+    region.fail_test(first, "memtester", message, Some(2));
+    let test = ServiceOptions::new().tests(["memtester"]);
+    for _ in 0..2 {
+        let error = workers.service(&test).await.unwrap_err().to_string();
+        assert!(error.contains(message), "{error}");
+    }
+    // Somebody thinks it over, while the others look after the cluster.
+    tokio::time::sleep(Duration::from_secs(5)).await;
+    let (tested, events) = told(workers.service(&test)).await;
+    assert_eq!(tested.unwrap().machines.len(), 2, "{}", texts(&events));
+    let after = driver.status("tended").await.unwrap();
+    let after: BTreeSet<String> = after.nodes.iter().map(|node| node.uid.clone()).collect();
+    assert_eq!(after, before, "{}", texts(&events));
+    let path = "/apis/infrastructure.cluster.x-k8s.io/v1beta1/namespaces/tended/maasmachines";
+    let left = management.call("GET", path, None).await.to_string();
+    assert!(!left.contains("cluster.x-k8s.io/paused"), "{left}");
+
+    // One that somebody deletes meanwhile is the last that leaves service.
+    let path = "/apis/cluster.x-k8s.io/v1beta2/namespaces/tended/machines";
+    let mut service = workers.service(&restart);
+    while let Some(event) = service.next().await {
+        if event.to_string().contains(&format!("restarting {first}")) {
+            let look = driver.status("tended").await.unwrap();
+            let node = look.nodes.iter().find(|node| node.name == *first);
+            let machines = management.call("GET", path, None).await;
+            let mut machines = machines["items"].as_array().unwrap().iter();
+            let machine = machines.find(|it| it["metadata"]["uid"] == node.unwrap().uid);
+            let name = machine.unwrap()["metadata"]["name"].as_str().unwrap();
+            let machine = format!("{path}/{name}");
+            management.call("DELETE", &machine, None).await;
+        }
+    }
+    let error = service.finish().await.unwrap_err().to_string();
+    let expected = format!("tended has replaced {first} while it was out of service");
+    assert!(error.contains(&expected), "{error}");
+    // No server leaves service before the one in its place is there.
+    for _ in 0..120 {
+        let look = driver.status("tended").await.unwrap();
+        let ready = look.nodes.iter().filter(|node| node.ready);
+        let ready: BTreeSet<String> = ready.map(|node| node.uid.clone()).collect();
+        if look.nodes.len() == 3 && ready.len() == 3 && ready != before {
+            break;
+        }
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+
+    // A server that has failed goes with its cluster.
+    let restarted = workers.service(&restart).await.unwrap();
+    let first = &restarted.machines[0];
+    region.fail_test(first, "memtester", message, None);
+    workers.service(&test).await.unwrap_err();
+    check_power(&management.testbed);
+    let deleted = driver.delete("tended").await.unwrap();
+    assert!(deleted.leftovers.is_empty(), "{deleted}");
+    region.pass_tests(first);
+}
+
+/// The machines that somebody uses.
+async fn in_use(maas: &maas_client::Client) -> BTreeSet<String> {
+    let used = [
+        NodeStatus::Allocated,
+        NodeStatus::Deploying,
+        NodeStatus::Deployed,
+    ];
+    let used = MachineFilter::new().status(used);
+    let machines = maas.machines().list(&used).await.unwrap();
+    machines.iter().map(|it| it.hostname.clone()).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+#[ignore = "needs the programs that `make cluster-api` builds"]
+async fn clusters_live_with_the_real_controllers() {
+    let management = Management::start().await;
+    let key = management.testbed.maas_api_key().to_owned();
+    let maas = maas(&management.testbed, &key);
+    let before = in_use(&maas).await;
+    // Before a controller restarts, which others would have to wait for.
+    let followed = made_by_argo(&management).await;
+    tokio::join!(
+        a_whole_life(&management),
+        no_spare_machine(&management),
+        a_missing_image(&management),
+        a_controller_restarts(&management),
+        things_of_others(&management),
+        what_argo_keeps(&management, followed),
+        a_namespace_that_goes(&management),
+        workers_of_machine_pools(&management),
+    );
+    // By itself: an hour lasts six seconds here, and the stand-in for the provider needs some of them for many machines.
+    servers_out_of_service(&management).await;
+    assert_eq!(in_use(&maas).await, before);
+}

@@ -1,0 +1,5 @@
+//! Tests against Cluster API's real controllers. They are ignored by default; `make cluster-api` runs them.
+
+mod drain;
+mod lifecycle;
+mod repair;

@@ -1,0 +1,110 @@
+//! No machine is replaced through Cluster API unless somebody has approved it.
+
+use lifecycle_core::ManagedBy;
+use lifecycle_driver::any::AnyDocument;
+use lifecycle_driver::document::write;
+use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind};
+use serde_json::{Value, json};
+
+use crate::support::documents::edge;
+use crate::support::events::told;
+use crate::support::fake_management_cluster::{Management, Objects};
+
+const NOTE: &str = "/metadata/annotations/palette-maas~1approved";
+
+#[tokio::test(flavor = "multi_thread")]
+async fn no_machine_is_replaced_without_an_approval() {
+    let mut wanted = edge();
+    let management = Management::running(&wanted).await;
+    let (driver, objects) = (&management.driver, &management.objects);
+    let before = objects.lock().unwrap().machines();
+    let preview = driver.preview(&wanted).await.unwrap();
+    assert!(
+        preview.changes.is_empty() && !preview.needs_approval,
+        "{preview}"
+    );
+
+    wanted.workers[0].machines.min_cpu += 1;
+    let preview = driver.preview(&wanted).await.unwrap();
+    assert!(
+        preview.needs_approval && preview.replaces.len() == 2,
+        "{preview}"
+    );
+    for options in [
+        ApplyOptions::new(),
+        ApplyOptions::new().wait_for_approval(true),
+    ] {
+        let error = driver.apply(&wanted, &options).await.unwrap_err();
+        assert_eq!(error.code(), APPROVAL_NEEDED, "{error}");
+        assert_eq!(
+            error.details().unwrap()["replaces"],
+            json!(preview.replaces)
+        );
+        assert!(error.to_string().contains("`approve_repave`"), "{error}");
+    }
+    assert_eq!(objects.lock().unwrap().written, Vec::<Value>::new());
+    assert_eq!(objects.lock().unwrap().machines(), before);
+
+    // What replaces nobody needs none.
+    let mut described = edge();
+    described.description = Some("Machines of the lab".to_owned());
+    driver
+        .apply(&described, &ApplyOptions::new())
+        .await
+        .unwrap();
+    assert_eq!(objects.lock().unwrap().machines(), before);
+}
+
+/// `describe` writes a file, and whoever applies that file changes nothing.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_written_description_changes_nothing() {
+    let management = Management::running(&edge()).await;
+    let driver = &management.driver;
+    let described = write(&driver.describe("edge").await.unwrap()).unwrap();
+    let described = AnyDocument::parse(&described, "edge.yaml").unwrap();
+    assert_eq!(described.managed_by(), ManagedBy::ClusterApi);
+    let preview = driver.preview(&described.cluster().unwrap()).await.unwrap();
+    assert!(preview.feasible && !preview.has_work(), "{preview}");
+}
+
+/// Stopped after each of its events in turn, an approved change goes on without a second approval.
+#[tokio::test(flavor = "multi_thread")]
+async fn what_an_approved_run_has_left_needs_no_second_approval() {
+    let mut wanted = edge();
+    let management = Management::running(&wanted).await;
+    let (driver, objects) = (&management.driver, &management.objects);
+    let before = objects.lock().unwrap().machines();
+    wanted.control_plane.machines.min_cpu += 1;
+    wanted.workers[0].machines.min_cpu += 1;
+    let mut options = ApplyOptions::new().approve_repave(true);
+    let mut events = 1;
+    loop {
+        let mut apply = driver.apply(&wanted, &options);
+        let mut seen = 0;
+        while seen < events && apply.next().await.is_some() {
+            seen += 1;
+        }
+        if seen < events {
+            apply.finish().await.unwrap();
+            break;
+        }
+        drop(apply);
+        events += 1;
+        if !objects.lock().unwrap().written.is_empty() {
+            options = ApplyOptions::new();
+        }
+    }
+    assert_eq!(options, ApplyOptions::new(), "it was stopped at least once");
+    let now = objects.lock().unwrap().machines();
+    assert!(now.is_disjoint(&before), "{now:?}");
+
+    // The next change needs one of its own.
+    let note = |objects: &Objects| {
+        let mut all = objects.all.values();
+        all.find_map(|it| it.pointer(NOTE).cloned())
+    };
+    assert_eq!(note(&objects.lock().unwrap()), None);
+    let (applied, events) = told(driver.apply(&edge(), &ApplyOptions::new())).await;
+    assert_eq!(applied.unwrap_err().code(), APPROVAL_NEEDED);
+    assert!(!events.iter().any(|it| matches!(it, EventKind::Node { .. })));
+}

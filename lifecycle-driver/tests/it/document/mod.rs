@@ -1,0 +1,4 @@
+//! Loading, validation and equivalence of documents.
+
+mod equivalence;
+mod loading;

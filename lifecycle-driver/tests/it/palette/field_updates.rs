@@ -1,0 +1,604 @@
+//! Every field of a cluster document, edited on a running cluster: carried out, refused with the way to do it by hand, or only read.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::tree::Node;
+use lifecycle_core::spec::{ClusterDocument, Field, POOLS_FIELDS, Replaces};
+use lifecycle_driver::document::{read_cluster, read_tree};
+use lifecycle_driver::{Change, EDITS, Edit, EventKind, UpdateOptions};
+use palette_client::{VariableOptions, VariablesOptions};
+use serde_json::{Value, json};
+use testbed::{Fault, FaultKind};
+
+use crate::support::documents::{EXAMPLE, fields_of};
+use crate::support::events::told;
+use crate::support::palette::{Bench, bench, created, palette};
+use crate::support::requests::changes;
+
+fn schema_fields() -> BTreeSet<String> {
+    fields_of(include_str!(
+        "../../../../lifecycle-core/schemas/cluster-document.json"
+    ))
+}
+
+fn set(document: &mut Value, pointer: &str, value: Value) {
+    let (parent, name) = pointer.rsplit_once('/').unwrap();
+    let parent = document.pointer_mut(parent).expect(pointer);
+    match parent {
+        Value::Array(items) => items[name.parse::<usize>().unwrap()] = value,
+        parent => parent[name] = value,
+    }
+}
+
+fn read(json: &Value) -> ClusterDocument {
+    ClusterDocument::read(&Node::from_json(json)).unwrap_or_else(|findings| panic!("{findings:?}"))
+}
+
+/// The example with something in every field that an edit could empty.
+fn whole() -> Value {
+    let mut document = read_tree(EXAMPLE).unwrap().to_json();
+    let taints = json!([{"key": "lab.test/dear", "value": "yes", "effect": "PreferNoSchedule"}]);
+    for (pointer, value) in [
+        ("/cluster_profile/variables", json!({"region": "west"})),
+        ("/control_plane/size", json!(1)),
+        ("/control_plane/taints", taints.clone()),
+        ("/workers/0/taints", taints),
+        ("/features/machine_management/patch_on_boot", json!(true)),
+        ("/features/backup_policy/prefix", json!("nightly")),
+        (
+            "/features/backup_policy/include_cluster_resources",
+            json!("always"),
+        ),
+    ] {
+        set(&mut document, pointer, value);
+    }
+    document
+}
+
+/// Another value for a field, with what has to change beside it. Pools stand for `{pool}`.
+fn edit(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
+    let schedule = || json!("30 4 * * *");
+    let newer = ("/kubernetes_version", json!("1.33.4"));
+    let pool = field
+        .strip_prefix("/control_plane/")
+        .or_else(|| field.strip_prefix("/workers/*/"));
+    if let Some(field) = pool {
+        return vec![match field {
+            // There are few spare machines for a second pool.
+            "name" => return vec![("name", json!("another")), ("size", json!(1))],
+            "size" => ("size", json!(3)),
+            "min_size" => return vec![("min_size", json!(1)), ("max_size", json!(4))],
+            "remove_first" => return vec![("remove_first", json!(["node01"])), ("size", json!(1))],
+            "max_size" => return vec![("min_size", json!(2)), ("max_size", json!(3))],
+            "machines/resource_pool" => ("machines/resource_pool", json!("pool-b")),
+            "machines/availability_zones" => {
+                ("machines/availability_zones", json!(["zone-a", "zone-b"]))
+            }
+            "machines/spread_by" => ("machines/spread_by", json!("rack-")),
+            "machines/min_cpu" => ("machines/min_cpu", json!(2)),
+            "machines/min_memory_mib" => ("machines/min_memory_mib", json!(4096)),
+            "machines/min_disk_gb" => ("machines/min_disk_gb", json!(50)),
+            "machines/arch" => ("machines/arch", json!("arm64")),
+            "machines/tags" => ("machines/tags", json!(["virtual"])),
+            "rolling_update" => {
+                return vec![
+                    ("rolling_update", json!("contract_first")),
+                    ("size", json!(3)),
+                ];
+            }
+            "rolling_update/custom/max_surge" | "rolling_update/custom/max_unavailable" => (
+                "rolling_update",
+                json!({"custom": {"max_surge": 1, "max_unavailable": 1}}),
+            ),
+            "on_no_spare" => ("on_no_spare", json!("refuse")),
+            "drain_deadline_s" => ("drain_deadline_s", json!(60)),
+            "on_drain_deadline" => ("on_drain_deadline", json!("force")),
+            "erase" => ("erase", json!("quick")),
+            "in_memory" => ("in_memory", json!(true)),
+            "on_vm_hosts" => ("on_vm_hosts", json!(true)),
+            "labels" => ("labels", json!({"lab.test/tier": "gold"})),
+            "taints/*/key" => ("taints/0/key", json!("lab.test/cheap")),
+            "taints/*/value" => ("taints/0/value", json!("no")),
+            "taints/*/effect" => ("taints/0/effect", json!("NoSchedule")),
+            "allow_workloads" => ("allow_workloads", json!(true)),
+            "allow_large_control_plane" => ("allow_large_control_plane", json!(true)),
+            "max_parallel" => ("max_parallel", json!(2)),
+            "node_repave_interval_s" => ("node_repave_interval_s", json!(30)),
+            "skip_update" => ("skip_update", json!(true)),
+            "max_unhealthy" => ("max_unhealthy", json!(1)),
+            _ => panic!("{field}: say how to edit it"),
+        }];
+    }
+    match field {
+        "/name" => vec![("/name", json!("another"))],
+        "/description" => vec![("/description", Value::Null)],
+        "/tags" => vec![("/tags", json!(["env:lab"]))],
+        "/managed_by" => vec![("/managed_by", json!("engine"))],
+        "/cluster_profile/name" => vec![("/cluster_profile/name", json!("another"))],
+        "/cluster_profile/uid" => vec![
+            ("/cluster_profile/uid", json!(profile_uid)),
+            ("/cluster_profile/name", Value::Null),
+            ("/cluster_profile/version", Value::Null),
+            newer,
+        ],
+        "/cluster_profile/version" => vec![("/cluster_profile/version", json!("1.1.0")), newer],
+        "/cluster_profile/packs/*/name" => {
+            vec![("/cluster_profile/packs/0/name", json!("cni-calico"))]
+        }
+        "/cluster_profile/packs/*/tag" => vec![("/cluster_profile/packs/0/tag", json!("1.32.9"))],
+        "/cluster_profile/packs/*/values" => vec![(
+            "/cluster_profile/packs/0/values",
+            json!(
+                "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n  more: 1\n"
+            ),
+        )],
+        "/cluster_profile/variables" => {
+            vec![("/cluster_profile/variables", json!({"region": "east"}))]
+        }
+        "/cloud_account/name" => vec![("/cloud_account/name", json!("another"))],
+        "/cloud_account/gateway" => vec![("/cloud_account/gateway", json!("another"))],
+        "/update_order" => vec![
+            ("/update_order", json!(["workers"])),
+            ("/cluster_profile/version", json!("1.1.0")),
+            newer,
+        ],
+        "/max_lost" => vec![
+            ("/max_lost", json!("100%")),
+            ("/cluster_profile/version", json!("1.1.0")),
+            newer,
+        ],
+        "/domain" => vec![("/domain", json!("maas"))],
+        "/image" => vec![("/image", json!("ubuntu/noble"))],
+        "/kubernetes_version" => vec![newer],
+        "/addons" => vec![("/addons", json!(["cni.yaml"]))],
+        "/ssh_keys" => vec![("/ssh_keys", json!([]))],
+        "/vm_hosts" => vec![("/vm_hosts", json!(true))],
+        "/ntp_servers" => vec![("/ntp_servers", json!(["ntp.lab.test"]))],
+        "/network/machine_subnet" => vec![("/network/machine_subnet", json!("10.20.0.0/24"))],
+        "/network/pod_cidr" => vec![("/network/pod_cidr", json!("10.200.0.0/16"))],
+        "/network/service_cidr" => vec![("/network/service_cidr", json!("10.112.0.0/12"))],
+        "/network/vip" => vec![("/network/vip", json!("10.10.0.250"))],
+        "/network/node_mask" => vec![("/network/node_mask", json!(25))],
+        "/network/routable_pods" => vec![("/network/routable_pods", json!(true))],
+        "/features/machine_management/schedule" => {
+            vec![("/features/machine_management/schedule", schedule())]
+        }
+        "/features/machine_management/patch_on_boot" => {
+            vec![("/features/machine_management/patch_on_boot", json!(false))]
+        }
+        "/features/machine_management/reboot_if_required" => vec![(
+            "/features/machine_management/reboot_if_required",
+            json!(false),
+        )],
+        "/features/scan_policy/kube_bench/schedule" => {
+            vec![("/features/scan_policy/kube_bench/schedule", schedule())]
+        }
+        "/features/scan_policy/kube_hunter/schedule" => {
+            vec![("/features/scan_policy/kube_hunter", Value::Null)]
+        }
+        "/features/scan_policy/sonobuoy/schedule" => {
+            vec![("/features/scan_policy/sonobuoy/schedule", schedule())]
+        }
+        "/features/backup_policy/location" => {
+            vec![("/features/backup_policy/location", json!("another"))]
+        }
+        "/features/backup_policy/schedule" => {
+            vec![("/features/backup_policy/schedule", schedule())]
+        }
+        "/features/backup_policy/prefix" => vec![("/features/backup_policy/prefix", Value::Null)],
+        "/features/backup_policy/ttl_hours" => {
+            vec![("/features/backup_policy/ttl_hours", json!(24))]
+        }
+        "/features/backup_policy/namespaces" => {
+            vec![("/features/backup_policy/namespaces", json!([]))]
+        }
+        "/features/backup_policy/include_all_disks" => {
+            vec![("/features/backup_policy/include_all_disks", json!(false))]
+        }
+        "/features/backup_policy/include_cluster_resources" => vec![(
+            "/features/backup_policy/include_cluster_resources",
+            json!("auto"),
+        )],
+        _ => panic!("{field}: say how to edit it"),
+    }
+}
+
+fn edited(document: &Value, field: &str, profile_uid: &str) -> ClusterDocument {
+    let pool = ["/control_plane/", "/workers/*/"]
+        .into_iter()
+        .find(|pool| field.starts_with(pool));
+    let place = pool.unwrap_or_default().replace('*', "0");
+    let mut document = document.clone();
+    for (pointer, value) in edit(field, profile_uid) {
+        set(&mut document, &format!("{place}{pointer}"), value);
+    }
+    read(&document)
+}
+
+/// Whether an edit of a field replaces nodes, by the table of fields; nothing where that depends on the edit.
+fn may_replace(field: &str) -> Option<bool> {
+    let depends = [
+        // On what the packs of the profile are for.
+        "/cluster_profile",
+        "/update_order",
+        "/max_lost",
+        // On what the pool has missed.
+        "/workers/*/skip_update",
+        // The new pool takes the place of another one.
+        "/workers/*/name",
+    ];
+    let depends = depends.iter().any(|it| field.starts_with(it));
+    let replaces = Field::of_cluster(field)
+        .unwrap()
+        .replaces(ManagedBy::Palette);
+    (!depends).then_some(replaces != Replaces::Nothing)
+}
+
+/// Gives the profile the variable that the whole document sets.
+async fn with_variable(bench: &Bench) {
+    let region = VariableOptions::new().name("region");
+    for (_, uid) in bench.testbed.palette().profile_versions() {
+        let profile = palette(bench).tenant().cluster_profile(uid);
+        let variables = VariablesOptions::new().variables([region.clone()]);
+        profile.update_variables(&variables).await.unwrap();
+    }
+}
+
+#[test]
+fn every_field_of_the_schema_is_in_one_of_the_lists() {
+    let listed: Vec<&str> = EDITS
+        .iter()
+        .flat_map(|(_, fields)| fields.iter().copied())
+        .collect();
+    let known: BTreeSet<String> = listed.iter().map(|field| (*field).to_owned()).collect();
+    assert_eq!(known.len(), listed.len(), "a field is listed twice");
+    let schema = schema_fields();
+    let (new, gone): (Vec<_>, Vec<_>) = (
+        schema.difference(&known).collect(),
+        known.difference(&schema).collect(),
+    );
+    assert!(
+        new.is_empty(),
+        "say in the table of fields (lifecycle-core/src/spec/fields.rs) what an update makes of {new:?}"
+    );
+    assert!(gone.is_empty(), "not in the schema: {gone:?}");
+}
+
+#[test]
+fn every_field_of_pools_says_whether_it_replaces_machines() {
+    let schema = include_str!("../../../../lifecycle-core/schemas/pools-document.json");
+    let listed = POOLS_FIELDS.iter().map(|(field, _)| (*field).to_owned());
+    let (listed, known): (BTreeSet<_>, _) = (listed.collect(), fields_of(schema));
+    let odd: Vec<_> = listed.symmetric_difference(&known).collect();
+    assert!(
+        odd.is_empty(),
+        "run `make generate`, and have one row in POOLS_FIELDS for each field: {odd:?}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_edit_of_any_field_is_carried_out_refused_or_told() {
+    let bench = bench().await;
+    let whole = whole();
+    with_variable(&bench).await;
+    created(&bench, &read(&whole)).await;
+    let unchanged = bench.driver.preview_update(&read(&whole)).await.unwrap();
+    assert_eq!(
+        (unchanged.changes, unchanged.warnings),
+        (vec![], vec![]),
+        "Palette tells everything that was asked for"
+    );
+    let sent = changes(&bench.testbed);
+    let uid = &bench.testbed.palette().profile_versions()[1].1;
+    let mut wrong = Vec::new();
+    for field in schema_fields() {
+        if field == "/schema_version" {
+            continue; // it has one value
+        }
+        let outcome = bench
+            .driver
+            .preview_update(&edited(&whole, &field, uid))
+            .await;
+        let names = |path: &Value| {
+            let path = path.as_str().unwrap_or_default();
+            !path.is_empty() && Edit::of(path) == Edit::of(&field.replace('*', "0"))
+        };
+        let is_right = match (Edit::of(&field).unwrap(), &outcome) {
+            // There is one profile, no machine of another architecture, and no VM host.
+            (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/name" => {
+                error.message().contains("no cluster profile another")
+            }
+            (Edit::CarriedOut, Err(error)) if field == "/features/backup_policy/location" => {
+                error.message().contains("no backup location named another")
+            }
+            (Edit::CarriedOut, Err(error))
+                if field.ends_with("/arch") || field.ends_with("/on_vm_hosts") =>
+            {
+                error.code() == "E_CAPACITY"
+            }
+            (Edit::CarriedOut, Ok(preview)) => {
+                let mut changes = preview.changes.iter();
+                let replaces = changes.any(Change::replaces_nodes);
+                !preview.changes.is_empty() && may_replace(&field).is_none_or(|it| it == replaces)
+            }
+            (Edit::Refused(_), Err(error)) => error
+                .details()
+                .and_then(|details| details["problems"].as_array())
+                .is_some_and(|problems| {
+                    problems
+                        .iter()
+                        .any(|problem| names(&problem["path"]) && !problem["hint"].is_null())
+                }),
+            (Edit::OnlyRead(_), Err(error)) => field == "/name" && error.code() == "NOT_FOUND",
+            (Edit::OnlyRead(_), Ok(preview)) => {
+                preview.changes.is_empty()
+                    && preview
+                        .warnings
+                        .iter()
+                        .any(|warning| names(&json!(warning.path)))
+            }
+            _ => false,
+        };
+        if !is_right {
+            wrong.push(format!("{field}: {outcome:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
+    assert_eq!(changes(&bench.testbed), sent, "previews change nothing");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn what_is_carried_out_is_on_the_cluster_afterwards() {
+    let bench = bench().await;
+    let mut document = whole();
+    with_variable(&bench).await;
+    created(&bench, &read(&document)).await;
+    let uid = &bench.testbed.palette().profile_versions()[1].1;
+    // There is one profile, and too few machines fit all edits at once.
+    let impossible = [
+        "/cluster_profile/name",
+        "/cluster_profile/uid",
+        "/workers/*/name",
+        "/features/backup_policy/location",
+        "/arch",
+        "/on_vm_hosts",
+        "/resource_pool",
+        "/machines/tags",
+    ];
+    for field in schema_fields() {
+        let can_be = Edit::of(&field) == Some(Edit::CarriedOut)
+            && !impossible.iter().any(|end| field.ends_with(end));
+        if can_be {
+            document = serde_json::to_value(edited(&document, &field, uid)).unwrap();
+        }
+    }
+    let document = read(&document);
+    let options = UpdateOptions::new().approve_repave(true);
+    let (updated, events) = told(bench.driver.update(&document, &options)).await;
+    let updated = updated.unwrap_or_else(|error| {
+        let last = &events[events.len().saturating_sub(30)..];
+        panic!("{error}\n{last:#?}")
+    });
+    assert_eq!(updated.changes.len(), 8, "{:?}", updated.changes);
+    let again = bench.driver.preview_update(&document).await.unwrap();
+    assert_eq!(again.changes, []);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refused_edits_are_told_at_once_with_their_lines_and_nothing_is_sent() {
+    let bench = bench().await;
+    let (document, _) = read_cluster(EXAMPLE).unwrap();
+    created(&bench, &document).await;
+    let sent = changes(&bench.testbed);
+    let text = EXAMPLE
+        .replace("domain: lab.test", "domain: maas")
+        .replace("pod_cidr: 10.244.0.0/16", "pod_cidr: 10.200.0.0/16")
+        .replace("lab.test/tier: standard", "lab.test/tier: gold");
+    let (document, positions) = read_cluster(&text).unwrap();
+    let updating = bench
+        .driver
+        .update((&document, &positions), &UpdateOptions::new());
+    let error = told(updating).await.0.unwrap_err();
+    assert_eq!(error.code(), "E_UNSUPPORTED");
+    let problems = error.details().unwrap()["problems"].clone();
+    let line = |needle: &str| 1 + text.lines().position(|line| line.contains(needle)).unwrap();
+    let told: Vec<(&str, u64)> = problems
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|problem| {
+            let line = problem["position"]["line"].as_u64().unwrap();
+            (problem["path"].as_str().unwrap(), line)
+        })
+        .collect();
+    let expected = [
+        ("/domain", line("domain: maas") as u64),
+        ("/network/pod_cidr", line("pod_cidr:") as u64),
+    ];
+    assert_eq!(told, expected);
+    let message = problems[0]["message"].as_str().unwrap();
+    assert!(
+        message.contains("the cluster has lab.test, the document says maas"),
+        "{message}"
+    );
+    assert_eq!(changes(&bench.testbed), sent, "not even the label");
+}
+
+/// Each of these would replace all nodes if it went to Palette.
+#[tokio::test(flavor = "multi_thread")]
+async fn what_means_the_same_is_no_change() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    document
+        .ssh_keys
+        .push("ssh-rsa BBBBB second@lab.test".into());
+    created(&bench, &document).await;
+    document.ssh_keys.reverse();
+    document.ssh_keys[0] = "ssh-rsa BBBBB another@laptop".into();
+    let packs = &mut document.cluster_profile.as_mut().unwrap().packs;
+    packs[0].values = format!("# for the lab\n{}", packs[0].values.replace('\n', "\r\n"));
+    let preview = bench.driver.preview_update(&document).await.unwrap();
+    assert_eq!(preview.changes, []);
+    document.ssh_keys.pop();
+    let preview = bench.driver.preview_update(&document).await.unwrap();
+    assert!(preview.changes[0].replaces_nodes(), "{preview}");
+}
+
+/// They are in the document alone: neither the profile nor an override of its packs has them.
+#[tokio::test(flavor = "multi_thread")]
+async fn address_ranges_reach_the_cluster() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    document.cluster_profile.as_mut().unwrap().packs.clear();
+    document.network.pod_cidr = Some("10.200.0.0/16".parse().unwrap());
+    created(&bench, &document).await;
+    let preview = bench.driver.preview_update(&document).await.unwrap();
+    assert_eq!(preview.changes, []);
+}
+
+/// A pool under another name is a new pool, and the old one goes when the new one runs.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pool_takes_the_place_of_another() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    created(&bench, &document).await;
+    document.workers[0].name = "batch".into();
+    document.workers[0].size = 1;
+    let updating = bench.driver.update(&document, &UpdateOptions::new());
+    let (updated, events) = told(updating).await;
+    let updated = updated.unwrap();
+    let changes: Vec<String> = updated.changes.iter().map(ToString::to_string).collect();
+    assert_eq!(
+        changes,
+        ["new pool batch of 1", "without the pool workers of 2"]
+    );
+    let place = |wanted: &dyn Fn(&EventKind) -> bool| events.iter().position(wanted).unwrap();
+    let ready = place(
+        &|event| matches!(event, EventKind::Node { pool, ready: true, .. } if pool == "batch"),
+    );
+    let gone = place(
+        &|event| matches!(event, EventKind::Node { pool, state, .. } if pool == "workers" && state == "Gone"),
+    );
+    assert!(ready < gone, "{events:#?}");
+    assert!(updated.look.nodes.iter().all(|node| node.pool != "workers"));
+}
+
+/// Palette takes the empty text for all resource pools.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pool_without_a_resource_pool_is_changed_like_others() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    document.workers[0].machines.resource_pool.clear();
+    created(&bench, &document).await;
+    document.workers[0].size += 1;
+    let updating = bench.driver.update(&document, &UpdateOptions::new());
+    assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
+    let described = bench.driver.describe("edge-lab").await.unwrap();
+    assert_eq!(described.workers[0].machines.resource_pool, "");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn bounds_that_are_the_size_go_with_it() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    let pool = &mut document.workers[0];
+    (pool.min_size, pool.max_size) = (Some(pool.size), Some(pool.size));
+    created(&bench, &document).await;
+    let mut described = bench.driver.describe("edge-lab").await.unwrap();
+    described.workers[0].size += 1;
+    let updating = bench.driver.update(&described, &UpdateOptions::new());
+    assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
+    let described = bench.driver.describe("edge-lab").await.unwrap();
+    assert_eq!(described.workers[0].max_size, None);
+}
+
+/// Palette takes machines for the new version while the server that was named is free again.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_server_that_is_to_go_may_come_back_with_a_new_version() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    created(&bench, &document).await;
+    let look = bench.driver.status("edge-lab").await.unwrap();
+    let bad = look.pool("workers").next().unwrap().name.clone();
+    (document.workers[0].size, document.workers[0].remove_first) = (1, vec![bad.clone()]);
+    let preview = bench.driver.preview(&document).await.unwrap();
+    let says = |preview: &lifecycle_driver::ClusterPreview| {
+        let mut warnings = preview.warnings.iter();
+        warnings.any(|it| it.message.contains(&format!("{bad} may be taken again")))
+    };
+    assert!(!says(&preview), "{preview}");
+    document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
+    document.kubernetes_version = None;
+    let preview = bench.driver.preview(&document).await.unwrap();
+    assert!(says(&preview), "{preview}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_size_of_an_autoscaled_pool_is_the_autoscalers() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    created(&bench, &document).await;
+    let palette = palette(&bench);
+    let uid = palette
+        .clusters()
+        .find("edge-lab")
+        .await
+        .unwrap()
+        .metadata
+        .uid;
+    let cluster = palette.cluster(uid).get().await.unwrap();
+    let pool = palette.node_pool(cluster.cloud_config_uid().unwrap(), "workers");
+
+    // Somebody lets the pool be autoscaled, and the autoscaler adds a node.
+    let scaled = pool.get().await.unwrap().to_options();
+    pool.update(&scaled.min_size(2).max_size(4).size(3))
+        .await
+        .unwrap();
+    let labels = &mut document.workers[0].labels;
+    labels.insert("lab.test/more".into(), "yes".into());
+    let (updated, events) = told(bench.driver.update(&document, &UpdateOptions::new())).await;
+    assert_eq!(updated.unwrap().changes.len(), 1);
+    let is_told = |event: &EventKind| matches!(event, EventKind::Warning { problem } if problem.path == "/workers/0/size");
+    assert!(events.iter().any(is_told), "{events:?}");
+    let now = pool.get().await.unwrap();
+    assert_eq!(
+        (now.size, now.min_size, now.max_size),
+        (3, Some(2), Some(4))
+    );
+    assert_eq!(now.additional_labels["lab.test/more"], "yes");
+
+    // Bounds that the document gives are carried out, and bring the pool between them.
+    document.workers[0].min_size = Some(1);
+    document.workers[0].max_size = Some(2);
+    bench
+        .driver
+        .update(&document, &UpdateOptions::new())
+        .await
+        .unwrap();
+    let now = pool.get().await.unwrap();
+    assert_eq!(
+        (now.size, now.min_size, now.max_size),
+        (2, Some(1), Some(2))
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn what_palette_does_not_tell_is_not_passed_over() {
+    let bench = bench().await;
+    let (mut document, _) = read_cluster(EXAMPLE).unwrap();
+    created(&bench, &document).await;
+    let refuse = FaultKind::Status {
+        status: 403,
+        retry_after: None,
+        body: Some(r#"{"code":"OperationForbidden","message":"no","ref":"r"}"#.into()),
+    };
+    bench
+        .testbed
+        .faults()
+        .order(Fault::new("GET", "*/features/backup", refuse));
+    document.features.backup_policy.as_mut().unwrap().ttl_hours = 24;
+    let preview = bench.driver.preview_update(&document).await.unwrap();
+    let told: Vec<&str> = preview.warnings.iter().map(|w| w.path.as_str()).collect();
+    assert_eq!(told, ["/features/backup_policy"]);
+}

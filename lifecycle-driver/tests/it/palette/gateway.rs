@@ -1,0 +1,548 @@
+//! Gateways: asked for, checked, installed, against simulated servers.
+
+use std::cell::RefCell;
+use std::time::Duration;
+
+use lifecycle_core::spec::SecretSource;
+use lifecycle_driver::document::{read_checked_gateway, write};
+use lifecycle_driver::gateway::{AnswerKind, GatewayStep, Reply, vendor_installers};
+use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, CheckName, CheckOutcome, EventKind};
+use sdk_transport::ErrorKind;
+use serde_json::{Value, json};
+use testbed::Testbed;
+
+use crate::support::palette::{bench, driver, without_account};
+use crate::support::requests::changes;
+
+/// Says what each question is about, and takes what the guide proposes wherever nothing else is wanted.
+#[tokio::test(flavor = "multi_thread")]
+async fn the_guide_leads_to_a_document_that_passes_the_preflight() {
+    let bench = bench().await;
+    let asked = RefCell::new(Vec::new());
+    let document = bench
+        .driver
+        .guide_gateway(|question| {
+            asked.borrow_mut().push(question.path.clone());
+            let time = asked
+                .borrow()
+                .iter()
+                .filter(|path| **path == question.path)
+                .count();
+            let reply = match question.path.as_str() {
+                "/name" if time == 1 => Reply::Answer(json!("Not A Name")),
+                "/name" => {
+                    // Asked again for a mistake, and once more because the next question went back.
+                    let mistakes = usize::from(time == 2);
+                    assert_eq!(question.problems.len(), mistakes, "{question:?}");
+                    Reply::Answer(json!("edge-gateway"))
+                }
+                "/proxy/https_proxy" if time == 1 => Reply::Back,
+                "/proxy/https_proxy" => Reply::Answer(json!("http://proxy.lab.test:3128")),
+                "/size" => {
+                    assert_eq!(question.choices[1].value, json!(3));
+                    assert!(
+                        question.choices[1].detail.ends_with("to spare"),
+                        "{question:?}"
+                    );
+                    Reply::Answer(json!(3))
+                }
+                "/machines/resource_pool" => {
+                    assert_eq!(question.kind, AnswerKind::One);
+                    assert!(question.choices[0].detail.contains("fit"), "{question:?}");
+                    Reply::Answer(question.proposal)
+                }
+                _ => Reply::Answer(question.proposal),
+            };
+            async { Ok(reply) }
+        })
+        .await
+        .unwrap();
+    let asked = asked.into_inner();
+    assert_eq!(
+        asked.iter().filter(|path| *path == "/name").count(),
+        3,
+        "{asked:?}"
+    );
+    let place = |path: &str| asked.iter().position(|asked| asked == path).unwrap();
+    assert!(place("/network/pod_cidr") < place("/maas/api_key"));
+    assert!(place("/maas/api_key") < place("/machines/availability_zones"));
+    assert!(!asked.iter().any(|path| path == "/image_registry/name"));
+
+    assert_eq!((document.name.as_str(), document.size), ("edge-gateway", 3));
+    let maas = document.maas.as_ref().unwrap();
+    assert_eq!(maas.api_key, SecretSource::Env("MAAS_API_KEY".into()));
+    let text = write(&document).unwrap();
+    let (again, positions, _) = read_checked_gateway(&text).unwrap();
+    assert_eq!(again, document, "{text}");
+
+    let mut document = document;
+    document.proxy = None;
+    let preflight = bench.driver.preflight_gateway(&document, &positions).await;
+    assert!(preflight.ok, "{preflight}");
+    let clocks = preflight.check(CheckName::Clocks).unwrap();
+    assert_eq!(clocks.outcome, CheckOutcome::Passed, "{preflight}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn ten_mistakes_are_told_at_once_each_with_its_line() {
+    let bench = bench().await;
+    let bed = &bench.testbed;
+    let driver = without_account(bed, bed.maas_api_key(), &bed.palette_api_key());
+    let text = "\
+schema_version: 1
+name: edge-gateway
+maas:
+  url: http://127.0.0.9:1/MAAS
+  api_key: {env: NO_SUCH_VARIABLE}
+domain: nowhere.test
+size: 2
+machines:
+  resource_pool: nothing
+  availability_zones: [az9]
+  min_cpu: 2
+  min_memory_mib: 4096
+  min_disk_gb: 60
+network:
+  pod_cidr: 10.244.0.0/16
+  service_cidr: 10.244.0.0/20
+proxy:
+  http_proxy: http://proxy.lab.test:3128
+  https_proxy: http://proxy.lab.test:3128
+  no_proxy: [10.244.0.0/16, nowhere.test]
+";
+    let (document, positions) = lifecycle_driver::document::read_gateway(text).unwrap();
+    let preflight = driver.preflight_gateway(&document, &positions).await;
+    assert!(!preflight.ok);
+    let mut found: Vec<(u32, String)> = preflight
+        .problems()
+        .filter(|problem| problem.is_error())
+        .map(|problem| {
+            let line = problem.position.map_or(0, |position| position.line);
+            (line, problem.code.clone())
+        })
+        .collect();
+    found.sort();
+    let expected = [
+        (5, "INVALID_INPUT"),
+        (6, "E_NOT_FOUND"),
+        (7, "E_CAPACITY"),
+        (7, "E_PCG_SIZE"),
+        (9, "E_NOT_FOUND"),
+        (10, "E_AZ_UNKNOWN"),
+        (11, "E_INVALID"),
+        (12, "E_INVALID"),
+        (15, "E_CIDR_OVERLAP"),
+        (20, "E_NO_PROXY"),
+    ];
+    let expected: Vec<_> = expected.map(|(line, code)| (line, code.to_owned())).into();
+    assert_eq!(found, expected, "{preflight}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_secret_is_named_by_its_place_and_printed_nowhere() {
+    let text = "\
+schema_version: 1
+name: gw
+palette: {url: https://palette.test, user: me@lab.test, password: {file: /run/secrets/palette}}
+maas: {url: http://127.0.0.9:1/MAAS, api_key: {env: MAAS_API_KEY}}
+domain: lab.test
+size: 1
+machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
+";
+    let (document, ..) = read_checked_gateway(text).unwrap();
+    let printed = vendor_installers(&document).map(|installer| installer.to_string());
+    assert!(printed[0].contains("palette pcg install"), "{}", printed[0]);
+    assert!(
+        printed[0].contains("what MAAS_API_KEY holds"),
+        "{}",
+        printed[0]
+    );
+    assert!(printed[1].contains("spectro-installer"), "{}", printed[1]);
+    assert!(printed[1].contains("what the file /run/secrets/palette holds"));
+
+    let clear = text.replace("{env: MAAS_API_KEY}", "a:sesame:c");
+    let error = read_checked_gateway(&clear).unwrap_err().to_string();
+    assert!(
+        error.contains("in the clear") && !error.contains("sesame"),
+        "{error}"
+    );
+}
+
+#[test]
+fn the_example_reads_and_obeys_its_schema() {
+    let text = include_str!("../../../../examples/gateway.yaml");
+    let (_, _, warnings) = read_checked_gateway(text).unwrap_or_else(|error| panic!("{error}"));
+    assert_eq!(warnings, []);
+    let schema = include_str!("../../../../lifecycle-core/schemas/gateway-document.json");
+    let schema: Value = serde_json::from_str(schema).unwrap();
+    let tree = lifecycle_driver::document::read_tree(text)
+        .unwrap()
+        .to_json();
+    jsonschema::validate(&schema, &tree).unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_guide_goes_on_from_answers_that_were_kept() {
+    let bench = bench().await;
+    let answers: Value = json!({"/ubuntu_pro_token": null, "/image_registry/url": "", "/maas/share_with_projects": true});
+    let answers = answers.as_object().unwrap();
+    let GatewayStep::Ask(question) = bench.driver.gateway_question(answers).await.unwrap() else {
+        panic!("nothing more to ask");
+    };
+    assert_eq!(question.path, "/name");
+}
+
+/// An installation that is broken off at any of its steps goes on where it stood.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_gateway_is_installed_once_however_often_it_is_broken_off() {
+    let bench = bench().await;
+    let palette = bench.testbed.palette();
+    let mut rules = palette.rules();
+    rules.applies_manifests = false;
+    palette.set_rules(rules);
+    let text = "\
+schema_version: 1
+name: edge-gateway
+domain: lab.test
+size: 3
+machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
+network: {pod_cidr: 10.245.0.0/16}
+";
+    let (document, positions, _) = read_checked_gateway(text).unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("gateway.yaml");
+    // The manifest holds a code: whatever was there before, only its owner can read it.
+    std::fs::write(&file, "of everybody").unwrap();
+    #[cfg(unix)]
+    let mode = || {
+        use std::os::unix::fs::PermissionsExt;
+        std::fs::metadata(&file).unwrap().permissions().mode() & 0o777
+    };
+    #[cfg(unix)]
+    assert_ne!(mode(), 0o600);
+    let install = || bench.driver.install_gateway(&document, &positions, &file);
+
+    let mut events = Vec::new();
+    let mut attempts = 0;
+    let installed = loop {
+        attempts += 1;
+        let mut operation = install();
+        let mut broken_off = false;
+        while let Some(event) = operation.next().await {
+            if let EventKind::ApplyManifest { file } = &event.kind {
+                let manifest = std::fs::read_to_string(file).unwrap();
+                assert!(palette.apply_manifest(&manifest));
+            }
+            // Each attempt comes as far as one thing more.
+            broken_off = matches!(event.kind, EventKind::Created { .. }) && attempts < 4;
+            events.push(event.kind);
+            if broken_off {
+                break;
+            }
+        }
+        if !broken_off {
+            break operation.finish().await.unwrap();
+        }
+    };
+    assert!(attempts > 1, "{events:?}");
+    #[cfg(unix)]
+    assert_eq!(mode(), 0o600);
+    assert_eq!(installed.name, "edge-gateway");
+    let manifests = events
+        .iter()
+        .filter(|event| matches!(event, EventKind::ApplyManifest { .. }));
+    assert_eq!(manifests.count(), 1, "{events:#?}");
+    let again = install().await.unwrap();
+    assert_eq!(again.uid, installed.uid);
+    assert!(again.created.is_empty());
+}
+
+/// From one node to three once there are machines for them, and no way back.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_gateway_grows_as_its_document_does() {
+    let bench = bench().await;
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("gateway.yaml");
+    let install = |size: u32, min_cpu: u32| {
+        let text = format!(
+            "schema_version: 1\nname: edge-gateway\ndomain: lab.test\nsize: {size}\n\
+             machines: {{resource_pool: default, min_cpu: {min_cpu}, min_memory_mib: 8192, min_disk_gb: 60}}\n\
+             network: {{pod_cidr: 10.245.0.0/16}}\n"
+        );
+        let (document, positions, _) = read_checked_gateway(&text).unwrap();
+        bench.driver.install_gateway(&document, &positions, &file)
+    };
+    let small = install(1, 4).await.unwrap();
+    let nodes = || {
+        let machines = bench.testbed.region().machines().into_iter();
+        machines
+            .filter(|machine| machine.status == "Deployed")
+            .count()
+    };
+    let before = nodes() - 1;
+    assert_eq!(nodes(), before + 1);
+
+    let error = install(3, 999).await.unwrap_err();
+    assert_eq!(error.code(), "E_CAPACITY", "{error}");
+    assert!(error.to_string().contains("needs 2 machines"), "{error}");
+    assert_eq!(nodes(), before + 1);
+
+    let other = install(1, 8).await.unwrap();
+    assert!(other.to_string().contains("min_cpu 4 → 8"), "{other}");
+    assert_eq!(nodes(), before + 1);
+
+    let grown = install(3, 4).await.unwrap();
+    assert_eq!(
+        (grown.uid.as_str(), nodes()),
+        (small.uid.as_str(), before + 3)
+    );
+
+    assert_eq!(install(3, 4).await.unwrap().changes, []);
+
+    let error = install(1, 4).await.unwrap_err();
+    assert_eq!(error.code(), "E_PCG_SHRINK", "{error}");
+}
+
+const SMALL: &str = "\
+schema_version: 1
+name: NAME
+domain: lab.test
+size: 1
+machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
+network: {pod_cidr: 10.245.0.0/16}
+";
+
+/// Two people install a gateway each: none takes the one that registered for the other, also if both write into one folder.
+#[tokio::test(flavor = "multi_thread")]
+async fn each_installation_takes_the_gateway_of_its_own_manifest() {
+    let bench = bench().await;
+    let folder = tempfile::tempdir().unwrap();
+    let install = |name: &str, file: &str| {
+        let (document, positions, _) = read_checked_gateway(&SMALL.replace("NAME", name)).unwrap();
+        let file = folder.path().join(file);
+        bench.driver.install_gateway(&document, &positions, file)
+    };
+    let uid = |file: &str| {
+        let text = std::fs::read_to_string(folder.path().join(file)).unwrap();
+        let (_, rest) = text.split_once("overlordUid: ").unwrap();
+        rest.lines().next().unwrap().to_owned()
+    };
+    let mut first = install("gateway-a", "a.yaml");
+    while let Some(event) = first.next().await {
+        if matches!(event.kind, EventKind::ApplyManifest { .. }) {
+            break;
+        }
+    }
+    drop(first);
+    // Its gateway registers, and waits for an account.
+    bench.testbed.clock().sleep(Duration::from_secs(120)).await;
+    let mut second = install("gateway-b", "b.yaml");
+    let mut warnings = Vec::new();
+    while let Some(event) = second.next().await {
+        if let EventKind::Warning { problem } = event.kind {
+            warnings.push(problem.message);
+        }
+    }
+    let second = second.finish().await.unwrap();
+    assert_eq!(second.uid, uid("b.yaml"));
+    assert!(
+        warnings.iter().any(|it| it.contains(&uid("a.yaml"))),
+        "{warnings:?}"
+    );
+
+    std::fs::copy(
+        folder.path().join("a.yaml"),
+        folder.path().join("both.yaml"),
+    )
+    .unwrap();
+    let third = install("gateway-c", "both.yaml").await.unwrap();
+    assert_eq!(third.uid, uid("both.yaml"));
+    let first = install("gateway-a", "a.yaml").await.unwrap();
+    assert_eq!(first.uid, uid("a.yaml"));
+}
+
+/// Two people install a gateway each, the second one up to a minute after the first: each manifest names the one that registers with it.
+#[tokio::test(flavor = "multi_thread")]
+async fn gateways_that_are_installed_side_by_side_are_not_mixed_up() {
+    for seed in 0..6 {
+        let testbed = Testbed::builder().speed(1000.0).seed(seed).healthy(true);
+        let testbed = testbed.start().await.unwrap();
+        let folder = tempfile::tempdir().unwrap();
+        let install = async |name: &str, after_s: u64| {
+            testbed.clock().sleep(Duration::from_secs(after_s)).await;
+            let driver = driver(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
+            let text = SMALL.replace("NAME", name);
+            let (document, positions, _) = read_checked_gateway(&text).unwrap();
+            let file = folder.path().join(name);
+            let installed = driver.install_gateway(&document, &positions, &file).await;
+            let manifest = std::fs::read_to_string(file).unwrap();
+            let own = format!("overlordUid: {}\n", installed.unwrap().uid);
+            assert!(manifest.contains(&own), "{name}, {seed}: {own}{manifest}");
+        };
+        tokio::join!(install("gateway-a", 0), install("gateway-b", 10 * seed));
+    }
+}
+
+/// Two colleagues begin with the same document: there is one gateway afterwards, and both have it.
+#[tokio::test(flavor = "multi_thread")]
+async fn two_installations_of_one_gateway_end_with_one() {
+    for seed in 0..4 {
+        let testbed = Testbed::builder().speed(1000.0).seed(seed).healthy(true);
+        let testbed = testbed.start().await.unwrap();
+        let folder = tempfile::tempdir().unwrap();
+        let install = async |who: &str, after_s: u64| {
+            testbed.clock().sleep(Duration::from_secs(after_s)).await;
+            let driver = driver(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
+            let (document, positions, _) =
+                read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
+            let file = folder.path().join(who);
+            let installed = driver.install_gateway(&document, &positions, &file).await;
+            installed.unwrap_or_else(|error| panic!("{who}, {seed}: {error}"))
+        };
+        let (one, other) = tokio::join!(install("one", 0), install("other", 20 * seed));
+        assert_eq!(
+            (&one.uid, &one.cluster_uid),
+            (&other.uid, &other.cluster_uid)
+        );
+        let palette = palette_client::Client::builder(testbed.palette_url())
+            .api_key(testbed.palette_api_key())
+            .build()
+            .unwrap();
+        let left = palette.gateways().list().await.unwrap();
+        let left = left
+            .iter()
+            .filter(|it| it.spec.cloud_account_uid.is_empty());
+        assert_eq!(left.count(), 0, "{seed}");
+    }
+}
+
+/// A manifest that names no gateway: whoever installs it says which one is meant.
+#[tokio::test(flavor = "multi_thread")]
+async fn where_nobody_can_tell_which_gateway_is_meant_it_is_asked() {
+    let bench = bench().await;
+    let palette = palette_client::Client::builder(bench.testbed.palette_url())
+        .api_key(bench.testbed.palette_api_key())
+        .build()
+        .unwrap();
+    let code = palette.gateways().pairing_code().await.unwrap();
+    palette.gateways().manifest(&code).await.unwrap();
+    bench.testbed.clock().sleep(Duration::from_secs(120)).await;
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("gateway.yaml");
+    std::fs::write(&file, "kind: Namespace\n").unwrap();
+    let (document, positions, _) = read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
+    let install = || bench.driver.install_gateway(&document, &positions, &file);
+    let error = install().await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::StateConflict, "{error}");
+    let all = palette.gateways().list().await.unwrap();
+    let meant = all.iter().find(|it| it.spec.cloud_account_uid.is_empty());
+    let meant = &meant.unwrap().metadata.uid;
+    assert!(error.to_string().contains(meant), "{error}");
+    palette.gateway(meant).rename("edge").await.unwrap();
+    assert_eq!(install().await.unwrap().uid, *meant);
+}
+
+/// Through [`Driver::apply_gateway`](lifecycle_driver::Driver::apply_gateway) a gateway keeps its nodes unless somebody has approved it.
+#[tokio::test(flavor = "multi_thread")]
+async fn the_nodes_of_a_gateway_are_replaced_with_an_approval() {
+    let bench = bench().await;
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("gateway.yaml");
+    let apply = |min_cpu: &str, options: ApplyOptions| {
+        let text = SMALL.replace("NAME", "edge").replace("min_cpu: 4", min_cpu);
+        let (document, positions, _) = read_checked_gateway(&text).unwrap();
+        bench
+            .driver
+            .apply_gateway(&document, &positions, &file, &options)
+    };
+    apply("min_cpu: 4", ApplyOptions::new()).await.unwrap();
+    let sent = changes(&bench.testbed);
+    let error = apply("min_cpu: 8", ApplyOptions::new()).await.unwrap_err();
+    assert_eq!(error.code(), APPROVAL_NEEDED, "{error}");
+    assert_eq!(
+        error.details().unwrap()["replaces"]
+            .as_array()
+            .unwrap()
+            .len(),
+        1
+    );
+    assert_eq!(changes(&bench.testbed), sent);
+    let approved = ApplyOptions::new().approve_repave(true);
+    let changed = apply("min_cpu: 8", approved).await.unwrap().changes;
+    assert!(changed[0].replaces_nodes(), "{changed:?}");
+}
+
+/// The keys are those that its document names, whatever else the program has.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_gateway_gets_the_keys_that_its_document_names() {
+    let bench = bench().await;
+    let (palette, testbed) = (bench.testbed.palette(), &bench.testbed);
+    let mut rules = palette.rules();
+    rules.shows_keys = true;
+    palette.set_rules(rules);
+    let folder = tempfile::tempdir().unwrap();
+    let path = |name: &str| folder.path().join(name).display().to_string();
+    let file = |name: &str| format!("{{file: {:?}}}", path(name));
+    let mut users = testbed.palette_users().into_iter();
+    let viewer = users.find(|user| user.role == "Project Viewer").unwrap();
+    std::fs::write(path("maas"), testbed.maas_user_api_key()).unwrap();
+    std::fs::write(path("palette"), testbed.palette_api_key()).unwrap();
+    std::fs::write(path("viewer"), viewer.api_key).unwrap();
+    std::fs::write(path("empty"), "\n").unwrap();
+    let read = |url: &str, palette: &str, maas: &str| {
+        let maas_url = testbed.maas_url();
+        let text = format!(
+            "{}palette: {{url: \"{url}\", api_key: {palette}}}\nmaas: {{url: \"{maas_url}\", api_key: {maas}}}\n",
+            SMALL.replace("NAME", "edge")
+        );
+        let (document, positions, _) = read_checked_gateway(&text).unwrap();
+        (document, positions)
+    };
+    let url = testbed.palette_url();
+    let (own, sent) = ("{env: PALETTE_API_KEY}", changes(testbed));
+    for ((document, positions), place) in [
+        (read(&url, own, &file("missing")), "/maas/api_key"),
+        (read(&url, own, &file("empty")), "/maas/api_key"),
+        (
+            read(&url, &file("empty"), &file("maas")),
+            "/palette/api_key",
+        ),
+        // The key of one Palette is not sent to another.
+        (
+            read("http://127.0.0.1:9", own, &file("maas")),
+            "/palette/url",
+        ),
+    ] {
+        let found = bench.driver.preflight_gateway(&document, &positions).await;
+        let mut errors = found.problems().filter(|problem| problem.is_error());
+        let is_named = errors.any(|problem| problem.path == place);
+        assert!(is_named, "{place}: {found}");
+        let preview = bench.driver.preview_gateway(&document, &positions).await;
+        assert!(!preview.unwrap().feasible);
+        let install = bench
+            .driver
+            .install_gateway(&document, &positions, path("m.yaml"));
+        install.await.unwrap_err();
+    }
+    assert_eq!(changes(testbed), sent);
+
+    let whose = async |palette: &str| {
+        let (document, positions) = read(&url, palette, &file("maas"));
+        let found = bench.driver.preflight_gateway(&document, &positions).await;
+        found.check(CheckName::PaletteKey).unwrap().summary.clone()
+    };
+    assert_ne!(whose(own).await, whose(&file("viewer")).await);
+
+    let (document, positions) = read(&url, &file("palette"), &file("maas"));
+    let install = bench
+        .driver
+        .install_gateway(&document, &positions, path("m.yaml"));
+    let uid = install.await.unwrap().account_uid;
+    let client = palette_client::Client::builder(&url)
+        .api_key(testbed.palette_api_key())
+        .build()
+        .unwrap();
+    let account = client.cloud_account(uid).get().await.unwrap();
+    let key = account.spec.api_key.map(|key| key.expose().to_owned());
+    assert_eq!(key.as_deref(), Some(testbed.maas_user_api_key()));
+}

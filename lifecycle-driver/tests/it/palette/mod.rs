@@ -1,0 +1,14 @@
+//! Clusters and gateways that Palette manages.
+
+mod apply;
+mod delete;
+mod field_updates;
+mod gateway;
+mod lifecycle;
+mod node_pools;
+mod preflight;
+mod projects;
+mod repave_approval;
+mod service;
+mod timeout;
+mod vendor_behavior;

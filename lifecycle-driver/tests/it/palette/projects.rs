@@ -1,0 +1,166 @@
+//! In which project of Palette clusters are created and found.
+
+use lifecycle_driver::{ApplyOptions, Driver, WatchOptions};
+use palette_client::{
+    CloudAccountOptions, ClusterOptions, MaasCredentials, NodePoolOptions, ProfileOptions,
+    ProjectOptions,
+};
+use sdk_transport::{ErrorKind, WaitOptions};
+use testbed::Testbed;
+
+use crate::support::documents::document;
+use crate::support::palette::{Bench, bench};
+use crate::support::requests::changes;
+use crate::support::scaled_time::{clock, maas};
+
+/// A client for the tenant, as one is that names no project.
+fn tenant(testbed: &Testbed) -> palette_client::Client {
+    palette_client::Client::builder(testbed.palette_url())
+        .api_key(testbed.palette_api_key())
+        .no_rate_limits()
+        .clock(clock(testbed))
+        .build()
+        .unwrap()
+}
+
+fn driver(testbed: &Testbed, project: Option<&str>) -> Driver {
+    let palette = tenant(testbed);
+    let palette = match project {
+        Some(project) => palette.project(project),
+        None => palette,
+    };
+    Driver::new(maas(testbed, testbed.maas_api_key()), palette)
+        .account_credentials(testbed.maas_url(), testbed.maas_api_key())
+        .watch(WatchOptions::new().interval(std::time::Duration::from_secs(20)))
+}
+
+async fn second_project(testbed: &Testbed) {
+    let projects = tenant(testbed).projects();
+    let options = ProjectOptions::default().name("Edge");
+    projects.create(&options).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn without_a_name_the_only_project_is_taken_and_the_cluster_found_again() {
+    let Bench { testbed, .. } = bench().await;
+    let (document, _) = document();
+    let (nameless, named) = (driver(&testbed, None), driver(&testbed, Some("Default")));
+    let preview = nameless.preview(&document).await.unwrap();
+    assert_eq!(preview.project.as_deref(), Some("Default"), "{preview}");
+    assert!(preview.to_string().contains("in the project Default"));
+    let check = nameless.check(&document).await;
+    assert!(
+        check.ok && check.to_string().contains("Default;"),
+        "{check}"
+    );
+
+    let created = nameless
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
+    let again = named.apply(&document, &ApplyOptions::new()).await.unwrap();
+    assert_eq!((created.uid, again.is_new), (again.uid, false));
+    // Those who know the name alone find it, too.
+    second_project(&testbed).await;
+    for driver in [&nameless, &named] {
+        assert_eq!(driver.status("edge-lab").await.unwrap().nodes.len(), 5);
+        driver.kubeconfig("edge-lab").await.unwrap();
+        assert_eq!(driver.describe("edge-lab").await.unwrap().name, "edge-lab");
+        let place = driver.place_of("edge-lab").await.unwrap();
+        assert_eq!(place.as_deref(), Some("in the project Default"));
+    }
+    let elsewhere = driver(&testbed, Some("Edge")).status("edge-lab").await;
+    assert_eq!(elsewhere.unwrap_err().kind(), ErrorKind::NotFound);
+    let deleted = nameless.delete("edge-lab").await.unwrap();
+    assert_eq!(deleted.leftovers, []);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn of_several_projects_one_has_to_be_named_before_anything_is_created() {
+    let Bench { testbed, .. } = bench().await;
+    second_project(&testbed).await;
+    let (document, positions) = document();
+    let nameless = driver(&testbed, None);
+    let sent = changes(&testbed);
+    let errors = [
+        nameless.create(&document, &positions).await.unwrap_err(),
+        nameless
+            .apply(&document, &ApplyOptions::new())
+            .await
+            .unwrap_err(),
+        nameless.check(&document).await.into_result().unwrap_err(),
+    ];
+    for error in errors {
+        assert_eq!(error.kind(), ErrorKind::Scope, "{error}");
+        assert!(error.to_string().contains("Default, Edge"), "{error}");
+    }
+    let preview = nameless.preview(&document).await.unwrap();
+    assert!(
+        !preview.feasible && preview.blockers[0].code == "SCOPE",
+        "{preview}"
+    );
+    assert_eq!(changes(&testbed), sent);
+    let preview = driver(&testbed, Some("Default")).preview(&document).await;
+    assert!(preview.unwrap().feasible);
+}
+
+/// Earlier releases created clusters there if no project was named.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cluster_outside_all_projects_is_the_one_that_is_meant() {
+    let Bench { testbed, .. } = bench().await;
+    let palette = tenant(&testbed);
+    let gateways = palette.gateways();
+    let gateway = gateways.find(testbed.palette().gateway_name()).await;
+    let credentials = MaasCredentials::new(testbed.maas_url(), testbed.maas_api_key());
+    let options = CloudAccountOptions::new("maas", gateway.unwrap().metadata.uid, credentials);
+    let account = palette.cloud_accounts().create(&options).await.unwrap();
+    let profile = testbed.palette().profile_name();
+    let profile = palette
+        .cluster_profiles()
+        .find(profile, Some("1.0.0"))
+        .await;
+    let options = ClusterOptions::new("edge-lab", account, "lab.test")
+        .profiles([ProfileOptions::new(profile.unwrap().metadata.uid)])
+        .node_pools([
+            NodePoolOptions::control_plane_pool("control-plane", 1, "default")
+                .min_cpu(1)
+                .min_memory_mib(2048),
+        ]);
+    let uid = palette.clusters().create(&options).await.unwrap();
+    let cluster = palette.cluster(&uid);
+    let wait = WaitOptions::default();
+    cluster.wait_running_and_healthy(&wait).await.unwrap();
+
+    let (document, positions) = document();
+    for project in [None, Some("Default")] {
+        let driver = driver(&testbed, project);
+        let preview = driver.preview(&document).await.unwrap();
+        assert!(!preview.is_new, "{preview}");
+        assert!(
+            preview.to_string().contains("outside all projects"),
+            "{preview}"
+        );
+        let error = driver.create(&document, &positions).await.unwrap_err();
+        assert_eq!(error.code(), "E_NAME_TAKEN", "{error}");
+        assert_eq!(driver.status("edge-lab").await.unwrap().nodes.len(), 1);
+    }
+    let named = driver(&testbed, Some("Default"));
+    assert_eq!(named.delete("edge-lab").await.unwrap().uid, Some(uid));
+}
+
+/// A key whose user works in one project, and not for the tenant.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_user_of_one_project_needs_not_name_it() {
+    let Bench { testbed, .. } = bench().await;
+    let mut users = testbed.palette_users().into_iter();
+    let user = users.find(|user| user.role == "Project Admin").unwrap();
+    let palette = palette_client::Client::builder(testbed.palette_url())
+        .api_key(user.api_key)
+        .clock(clock(&testbed))
+        .build()
+        .unwrap();
+    let driver = Driver::new(maas(&testbed, testbed.maas_api_key()), palette)
+        .account_credentials(testbed.maas_url(), testbed.maas_api_key());
+    let preview = driver.preview(&document().0).await.unwrap();
+    assert_eq!(preview.project.as_deref(), Some("Default"), "{preview}");
+}

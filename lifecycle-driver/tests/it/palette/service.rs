@@ -1,0 +1,130 @@
+//! Workers of a cluster in Palette that are restarted in turns.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use lifecycle_driver::pools::ServiceOptions;
+use lifecycle_driver::{ApplyOptions, Look};
+use serde_json::Value;
+
+use crate::support::documents::document;
+use crate::support::events::told;
+use crate::support::palette::{Bench, bench};
+use crate::support::requests::{check_power, powers_off};
+
+/// Palette replaces a server that is away for ten minutes: at this speed two seconds, so that a busy computer does not lose one.
+const SPEED: f64 = 300.0;
+
+fn uids(look: &Look) -> BTreeSet<String> {
+    look.nodes.iter().map(|node| node.uid.clone()).collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn workers_of_palette_are_restarted_and_never_tested() {
+    let Bench { testbed, driver } = bench().await;
+    let (document, _) = document();
+    let name = &document.name;
+    let applied = driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+
+    let workers = driver.workers(name).shut_down(powers_off(&testbed));
+    testbed.clock().set_speed(SPEED).unwrap();
+    let mut nodes: Vec<&str> = Vec::new();
+    for node in &applied.look.nodes {
+        if document.workers.iter().any(|pool| pool.name == node.pool) {
+            nodes.push(&node.name);
+        }
+    }
+    nodes.sort_unstable();
+    let tests = ServiceOptions::new().tests(["memtester"]);
+    let preview = workers.preview_service(&tests).await.unwrap();
+    let problems = preview.to_string();
+    assert!(
+        !preview.feasible() && problems.contains("Palette would replace"),
+        "{preview}"
+    );
+
+    let preview = workers.preview_service(&ServiceOptions::new()).await;
+    let preview = preview.unwrap().to_string();
+    let limit = "W_REPLACED: Palette replaces a server whose node is not ready for 10m";
+    assert!(preview.contains(limit), "{preview}");
+    let (serviced, events) = told(workers.service(&ServiceOptions::new())).await;
+    let mut machines = serviced
+        .unwrap_or_else(|error| panic!("{error}: {events:#?}"))
+        .machines;
+    machines.sort();
+    assert_eq!(machines, nodes);
+    let kubeconfig = driver.kubeconfig(name).await.unwrap();
+    let mut lines = kubeconfig.expose().lines();
+    let server = lines.find_map(|line| line.trim().strip_prefix("server: "));
+    sdk_transport::install_crypto_provider();
+    let seen = reqwest::get(format!("{}/api/v1/nodes", server.unwrap())).await;
+    let seen: Value = seen.unwrap().json().await.unwrap();
+    let seen = seen["items"].as_array().unwrap();
+    assert_eq!(seen.len(), applied.look.nodes.len());
+    assert!(!seen.iter().any(|it| it["spec"]["unschedulable"] == true));
+    // The autoscaler left each one alone while it was away, and only then.
+    let disabled = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+    let requests = testbed.history().requests();
+    let is_set = format!("\"{disabled}\":\"true\"");
+    let set = requests.iter().filter(|it| it.body.contains(&is_set));
+    assert_eq!(set.count(), nodes.len());
+    let annotated = |node: &Value| node["metadata"]["annotations"].get(disabled).is_some();
+    assert!(!seen.iter().any(annotated));
+    let look = driver.status(name).await.unwrap();
+    assert_eq!(uids(&look), uids(&applied.look));
+    check_power(&testbed);
+}
+
+/// Palette would take one server after the other for a failed one, if they take longer to start than it allows.
+#[tokio::test(flavor = "multi_thread")]
+async fn no_further_server_leaves_once_palette_has_replaced_one() {
+    let Bench { testbed, driver } = bench().await;
+    let (document, _) = document();
+    let name = &document.name;
+    driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+    let region = testbed.region();
+    for machine in region.machines() {
+        region.slow_start(&machine.hostname, Duration::from_secs(1800));
+    }
+    let workers = driver.workers(name).shut_down(powers_off(&testbed));
+    let restart = ServiceOptions::new();
+    let preview = workers.preview_service(&restart).await.unwrap();
+    let [first, second] = &*preview.machines else {
+        panic!("{preview}");
+    };
+    let starts = |name: &str| region.machine_named(name).unwrap().starts;
+    let before = starts(second);
+    testbed.clock().set_speed(SPEED).unwrap();
+    let (outcome, events) = told(workers.service(&restart)).await;
+    let error = outcome.unwrap_err();
+    assert_eq!(error.code(), "E_NOT_SERVICED", "{error}: {events:#?}");
+    let error = error.to_string();
+    for said in [first, "not ready for 10m", "`health_check_configuration`"] {
+        assert!(error.contains(said), "{error}");
+    }
+    assert_eq!(starts(second), before, "{events:#?}");
+
+    // A pool whose servers may take longer keeps them.
+    let applied = driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+    let palette = palette_client::Client::builder(testbed.palette_url())
+        .api_key(testbed.palette_api_key())
+        .project(testbed.palette().project_name())
+        .build()
+        .unwrap();
+    let found = palette.clusters().find(name).await.unwrap();
+    let cluster = palette.cluster(&found.metadata.uid).get().await.unwrap();
+    let config = palette.cloud_config(cluster.cloud_config_uid().unwrap());
+    let pool = config.node_pool("workers");
+    let mut options = pool.get().await.unwrap().to_options();
+    let patient = "unhealthyConditions:\n  - {type: Ready, status: Unknown, timeout: 2h}\n";
+    options.health_check_configuration = Some(patient.to_owned());
+    pool.update(&options).await.unwrap();
+    let preview = workers.preview_service(&restart).await.unwrap();
+    let preview = preview.to_string();
+    assert!(preview.contains("not ready for 2h"), "{preview}");
+    let (serviced, events) = told(workers.service(&restart)).await;
+    assert_eq!(serviced.unwrap().machines.len(), 2, "{events:#?}");
+    let look = driver.status(name).await.unwrap();
+    assert_eq!(uids(&look), uids(&applied.look));
+    check_power(&testbed);
+}

@@ -1,0 +1,384 @@
+//! What operators do with machine pools, and what programs do beside each other.
+
+use lifecycle_core::MachineSet;
+use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::{EventKind, WatchOptions};
+use maas_client::MachineFilter;
+use sdk_transport::ErrorKind;
+
+use crate::support::events::told;
+use crate::support::pools::{driver_with, held, pools, region};
+
+fn same_machines(size: u32, text: &str) -> PoolsFile {
+    let mut file = pools(size, text);
+    file.document.pools[0].same_machine = true;
+    file
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_leaves_and_another_takes_its_place() {
+    for document in [pools as fn(u32, &str) -> PoolsFile, same_machines] {
+        let (testbed, driver, client) = region().await;
+        let file = document(2, "a: 1");
+        driver.apply(&file).await.unwrap();
+        let before = held(&client).await;
+        let leaves = before.first().unwrap();
+        driver.remove("lab", leaves).await.unwrap();
+        assert_eq!(held(&client).await, before, "apply does it");
+        let preview = driver.preview(&file).await.unwrap();
+        assert_eq!(preview.releases, [&**leaves], "{preview}");
+        driver.apply(&file).await.unwrap();
+        let after = held(&client).await;
+        assert!(after.len() == 2 && !after.contains(leaves), "{after:?}");
+        // Another program knows it, too.
+        driver.apply(&document(3, "a: 1")).await.unwrap();
+        assert!(!held(&client).await.contains(leaves));
+        let error = driver.remove("lab", leaves).await.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::NotFound);
+        assert!(error.hint().unwrap().contains(after.first().unwrap()));
+
+        // Until it is readmitted: then it is taken as any other one.
+        let others = testbed.region().machines();
+        let others = others
+            .iter()
+            .filter(|it| it.hostname != **leaves && it.status == "Ready");
+        for machine in others {
+            let set = MachineSet::Machine(machine.hostname.clone());
+            driver.begin_maintenance(&set).await.unwrap();
+        }
+        let file = document(4, "a: 1");
+        let preview = driver.preview(&file).await.unwrap();
+        assert!(preview.plan.duration_p50_s > 6 * 86_400, "{preview}");
+        let error = driver.apply(&file).await.unwrap_err().to_string();
+        let why = "1 is excluded (an operator has removed it)";
+        assert!(error.contains(why), "{error}");
+        let error = driver.readmit("other", leaves).await.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::NotFound);
+        driver.readmit("lab", leaves).await.unwrap();
+        driver.apply(&file).await.unwrap();
+        assert!(held(&client).await.contains(leaves));
+        let left_alone = MachineSet::Tag("maintenance".to_owned());
+        driver.end_maintenance(&left_alone).await.unwrap();
+        driver.delete("lab").await.unwrap();
+        assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_in_maintenance_is_left_alone() {
+    let (testbed, driver, client) = region().await;
+    let pools = |size: u32, text: &str| {
+        let mut file = pools(size, text);
+        file.document.pools[0].max_parallel = 2;
+        file
+    };
+    driver.apply(&pools(3, "a: 1")).await.unwrap();
+    let first = held(&client).await;
+    let machine = first.first().unwrap().clone();
+    let set = MachineSet::Machine(machine.clone());
+    assert_eq!(driver.begin_maintenance(&set).await.unwrap(), [&*machine]);
+    let found = testbed.region().machine_named(&machine).unwrap();
+    testbed.region().set_power(&found.system_id, false).unwrap();
+    driver.apply(&pools(3, "a: 2")).await.unwrap();
+    let of_machine = MachineFilter::new().hostname([machine.clone()]);
+    let user_data = || async {
+        let found = client.machines().list(&of_machine).await.unwrap();
+        found[0].workload_annotations["palette-maas.revision"].clone()
+    };
+    let old = user_data().await;
+    assert!(held(&client).await.contains(&machine));
+
+    assert_eq!(driver.end_maintenance(&set).await.unwrap(), [&*machine]);
+    driver.apply(&pools(3, "a: 2")).await.unwrap();
+    assert!(!held(&client).await.contains(&machine) || user_data().await != old);
+    driver.delete("lab").await.unwrap();
+
+    // What nobody uses is not taken.
+    let tag = MachineSet::Tag("nowhere".to_owned());
+    assert!(driver.begin_maintenance(&tag).await.is_err());
+    for machine in &first {
+        let set = MachineSet::Machine(machine.clone());
+        driver.begin_maintenance(&set).await.unwrap();
+    }
+    driver.apply(&pools(1, "a: 1")).await.unwrap();
+    assert!(held(&client).await.is_disjoint(&first));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nobody_changes_pools_that_are_paused() {
+    let (testbed, driver, client) = region().await;
+    // Before there are machines, and while there are.
+    for size in [1, 2] {
+        driver.pause("lab").await.unwrap();
+        testbed.history().clear();
+        let error = driver.apply(&pools(size, "a: 1")).await.unwrap_err();
+        assert_eq!(error.code(), "E_PAUSED", "{error}");
+        let requests = testbed.history().requests();
+        assert!(requests.iter().all(|it| it.method == "GET"), "{requests:?}");
+        driver.resume("lab").await.unwrap();
+        driver.apply(&pools(size, "a: 1")).await.unwrap();
+        assert_eq!(held(&client).await.len(), size as usize);
+    }
+    // One that is at work stops.
+    let mut operation = driver.apply(&pools(2, "a: 2"));
+    while operation.next().await.unwrap().to_string().contains('▸') {}
+    driver.pause("lab").await.unwrap();
+    let error = operation.finish().await.unwrap_err();
+    assert_eq!(error.code(), "E_PAUSED", "{error}");
+    driver.delete("lab").await.unwrap();
+}
+
+/// An administrator may release machines of others, but MAAS takes notes from their owner alone.
+#[tokio::test(flavor = "multi_thread")]
+async fn pools_of_another_user_are_neither_paused_nor_changed() {
+    let (testbed, admin, _) = region().await;
+    let (owner, client) = driver_with(&testbed, testbed.maas_user_api_key());
+    owner.apply(&pools(2, "a: 1")).await.unwrap();
+    let before = held(&client).await;
+    testbed.history().clear();
+    for refused in [
+        admin.pause("lab").await,
+        admin.resume("lab").await,
+        admin.remove("lab", before.first().unwrap()).await,
+        admin.readmit("lab", before.first().unwrap()).await,
+        admin.apply(&pools(3, "a: 2")).await.map(drop),
+        admin.delete("lab").await.map(drop),
+    ] {
+        let error = refused.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::Forbidden, "{error}");
+        assert!(error.message().contains(before.first().unwrap()), "{error}");
+        assert!(
+            error.hint().unwrap().contains("API key of user1"),
+            "{error}"
+        );
+    }
+    let preview = admin.preview(&pools(3, "a: 2")).await.unwrap();
+    assert!(
+        !preview.feasible && preview.to_string().contains("user1"),
+        "{preview}"
+    );
+    let requests = testbed.history().requests();
+    assert!(requests.iter().all(|it| it.method == "GET"), "{requests:?}");
+    owner.apply(&pools(3, "a: 1")).await.unwrap();
+    owner.delete("lab").await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_locked_machine_is_named_and_stops_nothing_else() {
+    let (testbed, driver, client) = region().await;
+    driver.apply(&pools(3, "a: 1")).await.unwrap();
+    let name = held(&client).await.first().unwrap().clone();
+    let id = testbed.region().machine_named(&name).unwrap().system_id;
+    let machine = client.machine(&id);
+    machine.lock(None).await.unwrap();
+
+    driver.pause("lab").await.unwrap();
+    assert_eq!(
+        driver.apply(&pools(4, "a: 1")).await.unwrap_err().code(),
+        "E_PAUSED"
+    );
+    driver.resume("lab").await.unwrap();
+
+    // A rollout and a smaller size leave it as it is, and say so.
+    for (size, text) in [(3, "a: 2"), (1, "a: 2")] {
+        let file = pools(size, text);
+        let preview = driver.preview(&file).await.unwrap();
+        assert!(preview.feasible, "{preview}");
+        assert!(!preview.releases.contains(&name), "{preview}");
+        let (applied, events) = told(driver.apply(&file)).await;
+        let applied = applied.unwrap().to_string();
+        let said = events.iter().map(ToString::to_string).collect::<Vec<_>>();
+        for said in [preview.to_string(), applied, said.join("\n")] {
+            assert!(said.contains(&name) && said.contains("locked"), "{said}");
+        }
+        let now = held(&client).await;
+        assert!(now.len() == size as usize && now.contains(&name), "{now:?}");
+    }
+
+    for refused in [
+        driver.remove("lab", &name).await,
+        driver.pause("lab").await,
+        driver.delete("lab").await.map(drop),
+    ] {
+        let error = refused.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::Forbidden, "{error}");
+        assert!(error.message().contains(&name), "{error}");
+        assert!(
+            error.hint().unwrap().contains(&format!("unlock {id}")),
+            "{error}"
+        );
+    }
+    machine.unlock(None).await.unwrap();
+
+    // A pause that cannot be taken back goes on.
+    driver.pause("lab").await.unwrap();
+    machine.lock(None).await.unwrap();
+    let error = driver.resume("lab").await.unwrap_err();
+    assert!(error.message().contains("the pause goes on"), "{error}");
+    machine.unlock(None).await.unwrap();
+    driver.resume("lab").await.unwrap();
+    driver.apply(&pools(1, "a: 2")).await.unwrap();
+    driver.delete("lab").await.unwrap();
+    assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn two_programs_at_once_do_no_harm() {
+    let (testbed, driver, client) = region().await;
+    let other = driver
+        .clone()
+        .watch(WatchOptions::new().interval(std::time::Duration::from_secs(37)));
+    for text in ["a: 1", "a: 2"] {
+        let file = pools(3, text);
+        let (one, two) = tokio::join!(told(driver.apply(&file)), told(other.apply(&file)));
+        one.0.unwrap();
+        two.0.unwrap();
+        let seen = |kind: &EventKind| kind.to_string().contains("works on lab, too");
+        assert!(one.1.iter().chain(&two.1).any(seen));
+        assert_eq!(held(&client).await.len(), 3);
+    }
+    driver.delete("lab").await.unwrap();
+    assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn two_documents_of_one_name_are_noticed() {
+    let (_testbed, driver, client) = region().await;
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    let before = held(&client).await;
+    let mut other = pools(1, "a: 1");
+    other.document.pools[0].name = "compute".to_owned();
+    let error = driver.apply(&other).await.unwrap_err();
+    assert_eq!(error.code(), "E_NOT_MENTIONED", "{error}");
+    assert!(error.hint().unwrap().contains("size: 0"));
+    assert_eq!(held(&client).await, before);
+    // Whoever means it writes so.
+    let mut both = other.clone();
+    both.document.pools.extend(pools(0, "a: 1").document.pools);
+    driver.apply(&both).await.unwrap();
+    assert!(held(&client).await.is_disjoint(&before) || held(&client).await.len() == 1);
+    driver.apply(&other).await.unwrap();
+    driver.delete("lab").await.unwrap();
+
+    // The program that began first gives way.
+    let mut first = driver.apply(&pools(3, "a: 1"));
+    while let Some(event) = first.next().await {
+        if event.to_string().contains("deploying") {
+            break;
+        }
+    }
+    let (text_1, text_2) = (pools(3, "a: 1"), pools(3, "a: 2"));
+    let (first, second) = tokio::join!(first.finish(), driver.apply(&text_2));
+    assert_eq!(first.unwrap_err().code(), "E_OTHER_DOCUMENT");
+    second.unwrap();
+    assert!(!driver.preview(&text_1).await.unwrap().releases.is_empty());
+    assert!(driver.preview(&text_2).await.unwrap().releases.is_empty());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_next_program_knows_which_machine_has_failed() {
+    let (testbed, driver, client) = region().await;
+    driver.apply(&pools(1, "a: 1")).await.unwrap();
+    for machine in testbed.region().machines() {
+        testbed
+            .region()
+            .fail_next_deploy(&machine.hostname, "a broken disk");
+    }
+    let mut operation = driver.apply(&pools(2, "a: 1"));
+    let mut failed = None;
+    while let Some(event) = operation.next().await {
+        let text = event.to_string();
+        if let EventKind::Machine { hostname, to, .. } = &event.kind
+            && to == "Failed deployment"
+        {
+            failed = Some(hostname.clone());
+        }
+        if text.contains("giving") {
+            break;
+        }
+    }
+    drop(operation);
+    let failed = failed.unwrap();
+    let mut next = driver.apply(&pools(2, "a: 1"));
+    while let Some(event) = next.next().await {
+        let text = event.to_string();
+        assert!(!text.contains(&format!("taking {failed}")), "{text}");
+        if text.contains("taking") {
+            break;
+        }
+    }
+    drop(next);
+    let failed = testbed.region().machine_named(&failed).unwrap().system_id;
+    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let ours = client.machines().list(&ours).await.unwrap();
+    let notes = ours.iter().map(|machine| &machine.workload_annotations);
+    let mut notes = notes.filter_map(|notes| notes.get("palette-maas.memory"));
+    assert!(notes.any(|note| note.contains(&failed)));
+}
+
+/// Somebody works on a machine in rescue mode: nobody waits for a day until that ends by itself.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_in_rescue_mode_waits_for_a_person() {
+    let (testbed, driver, client) = region().await;
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    let machine = driver.status("lab").await.unwrap().nodes[0].clone();
+    let handle = client.machine(&machine.uid);
+    handle.rescue_mode().await.unwrap();
+    let began = testbed.clock().now();
+    let ended = driver.apply(&pools(2, "a: 2")).await;
+    let said = ended.map_or_else(|error| error.to_string(), |done| format!("{done:?}"));
+    assert!(
+        said.contains(&machine.name) && said.contains("maintenance"),
+        "{said}"
+    );
+    let passed = testbed.clock().now().duration_since(began);
+    assert!(passed.as_hours() < 12, "{passed}");
+    let status = handle.get().await.unwrap().status_name;
+    assert!(status.ends_with("escue mode"), "{status}");
+}
+
+/// For programs without the document: the size is noted in MAAS, and holds until the document says another one.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pool_is_scaled_without_its_document() {
+    let (_testbed, driver, client) = region().await;
+    let bounded = |size: u32| {
+        let mut file = pools(size, "a: 1");
+        let pool = &mut file.document.pools[0];
+        (pool.min_size, pool.max_size) = (Some(1), Some(4));
+        file
+    };
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    let error = driver.scale("lab", None, 3).await.unwrap_err();
+    assert!(error.hint().unwrap().contains("write both"), "{error}");
+
+    driver.apply(&bounded(2)).await.unwrap();
+    let error = driver.scale("lab", None, 5).await.unwrap_err().to_string();
+    assert!(error.contains("1 to 4 machines"), "{error}");
+    let pool = driver.scale("lab", None, 3).await.unwrap();
+    assert_eq!(pool, bounded(2).document.pools[0].name);
+    // Each machine is replaced, and with it what is written on it.
+    for file in [bounded(2), {
+        let mut file = bounded(2);
+        file.document.pools[0].user_data = Some("#cloud-config\nb: 1\n".to_owned());
+        file
+    }] {
+        driver.apply(&file).await.unwrap();
+        assert_eq!(held(&client).await.len(), 3);
+    }
+    driver.apply(&bounded(4)).await.unwrap();
+    assert_eq!(held(&client).await.len(), 4);
+    let described = driver.describe("lab").await.unwrap();
+    assert_eq!(described.pools[0].bounds(), Some((1, 4)));
+    let error = driver.scale("lab", Some("other"), 1).await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
+    driver.scale("lab", Some(&pool), 1).await.unwrap();
+    let mut keeping = driver.keep(bounded(4));
+    let mut until = async |machines: usize| {
+        while held(&client).await.len() != machines {
+            keeping.next().await.unwrap();
+        }
+    };
+    until(1).await;
+    driver.scale("lab", Some(&pool), 2).await.unwrap();
+    until(2).await;
+}

@@ -1,0 +1,275 @@
+//! Several programs with one key of MAAS: nothing is done with a machine that somebody else has by now, and two documents do not fight.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::{Operation, WatchOptions};
+use maas_client::{Client, MachineFilter};
+use sdk_transport::{Clock, Error};
+use testbed::{Fault, FaultKind, SeenRequest, Testbed};
+
+use crate::support::pools::{driver_of, held, pools, region};
+
+fn with_image(size: u32, image: &str) -> PoolsFile {
+    let mut file = pools(size, "a: 1");
+    file.document.pools[0].image = format!("ubuntu/{image}");
+    file
+}
+
+/// Reads events until one of them says this. The operation has not done it yet.
+async fn until<T>(operation: &mut Operation<T>, words: &str) -> Option<String> {
+    while let Some(event) = operation.next().await {
+        let event = event.to_string();
+        if event.contains(words) {
+            return Some(event);
+        }
+    }
+    None
+}
+
+/// What is announced is not done any more if somebody else has taken the machine since.
+#[tokio::test(flavor = "multi_thread")]
+async fn machines_of_others_are_left_alone_however_late_an_event_is_read() {
+    for act in ["taking", "deploying", "is next to go", "giving"] {
+        let (testbed, driver, client) = region().await;
+        if act == "is next to go" || act == "giving" {
+            driver.apply(&with_image(2, "jammy")).await.unwrap();
+        }
+        if act == "taking" {
+            let lost = Fault::new("POST", "*/machines/", FaultKind::Refuse);
+            let lost = lost.op("allocate").deed_done().after(1).times(1);
+            testbed.faults().order(lost);
+        }
+        let mut rollout = driver.apply(&with_image(2, "noble"));
+        let event = until(&mut rollout, act).await.unwrap();
+        let machines = testbed.region().machines();
+        let machine = machines.iter().find(|it| event.contains(&it.hostname));
+        let id = machine.unwrap().system_id.clone();
+        if act != "taking" {
+            client
+                .machine(&id)
+                .release(&Default::default())
+                .await
+                .unwrap();
+            let wait = client.machine(&id);
+            wait.wait_ready(&Default::default()).await.unwrap();
+        }
+        let options = maas_client::AllocateOptions::new()
+            .system_id([id.clone()])
+            .agent_name("somebody");
+        client.machines().allocate(&options).await.unwrap();
+        let notes = BTreeMap::from([("whose".to_owned(), "somebody's".to_owned())]);
+        let machine = client.machine(&id);
+        machine.set_workload_annotations(&notes).await.unwrap();
+        rollout.finish().await.unwrap();
+        let now = testbed.region().machine(&id).unwrap();
+        assert_eq!(now.status, "Allocated", "{act}");
+        assert_eq!(now.agent_name, "somebody", "{act}");
+        assert_eq!(now.annotations, notes, "{act}");
+        assert_eq!(held(&client).await.len(), 2);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_in_use_whose_notes_are_lost_stays() {
+    let (testbed, driver, client) = region().await;
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    let before = held(&client).await;
+    let machine = testbed.region().machine_named(before.first().unwrap());
+    let id = machine.unwrap().system_id;
+    let handle = client.machine(&id);
+    let everything = handle.get().await.unwrap().workload_annotations;
+    let node = everything["palette-maas.node"].clone();
+    let revision = everything["palette-maas.revision"].clone();
+    let only_whose = BTreeMap::from([("palette-maas.node".to_owned(), String::new())]);
+    let all = everything.into_keys().map(|key| (key, String::new()));
+    for lost in [only_whose, all.collect()] {
+        handle.set_workload_annotations(&lost).await.unwrap();
+        let preview = driver.preview(&pools(2, "a: 1")).await.unwrap();
+        assert!(preview.releases.is_empty(), "{preview}");
+        driver.apply(&pools(2, "a: 1")).await.unwrap();
+        assert_eq!(held(&client).await, before);
+        // The comment of its deployment says what it is.
+        let notes = handle.get().await.unwrap().workload_annotations;
+        assert_eq!(notes["palette-maas.node"], node);
+        assert_eq!(notes["palette-maas.revision"], revision);
+    }
+    driver.delete("lab").await.unwrap();
+    assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
+}
+
+/// MAAS forgets the agent name of a machine that is marked as broken, and keeps its system and its user.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_that_was_mended_is_still_one_of_the_pool() {
+    let (_testbed, driver, client) = region().await;
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    let node = driver.status("lab").await.unwrap().nodes[0].clone();
+    let machine = client.machine(&node.uid);
+    machine.mark_broken(Some("fan")).await.unwrap();
+    machine.mark_fixed(None).await.unwrap();
+    assert!(!held(&client).await.contains(&node.name));
+    let shown = driver.status("lab").await.unwrap().nodes;
+    assert!(shown.iter().any(|it| it.uid == node.uid), "{shown:?}");
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    assert_eq!(driver.status("lab").await.unwrap().nodes.len(), 2);
+    driver.delete("lab").await.unwrap();
+    let status = machine.get().await.unwrap().status_name;
+    assert_eq!(status, "Ready");
+}
+
+async fn images(client: &Client) -> BTreeSet<String> {
+    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let machines = client.machines().list(&ours).await.unwrap();
+    machines.iter().map(|it| it.distro_series.clone()).collect()
+}
+
+/// Whoever began first gives way, and what it has installed is not taken for new.
+#[tokio::test(flavor = "multi_thread")]
+async fn the_document_that_was_applied_last_is_carried_out() {
+    for pause in [0, 20, 45, 90] {
+        let (testbed, first, client) = region().await;
+        let (second, _) = driver_of(&testbed);
+        let old = tokio::spawn(async move { first.apply(&with_image(3, "jammy")).await });
+        testbed.clock().sleep(Duration::from_secs(pause)).await;
+        let new = tokio::spawn(async move {
+            let applied = second.apply(&with_image(3, "noble")).await;
+            (second, applied.map(drop))
+        });
+        let (old, new) = (old.await.unwrap(), new.await.unwrap());
+        let (second, _) = new;
+        second.apply(&with_image(3, "noble")).await.unwrap();
+        let images = images(&client).await;
+        assert_eq!(images, BTreeSet::from(["noble".to_owned()]), "{old:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn two_documents_that_differ_in_size_come_to_rest() {
+    let (testbed, first, client) = region().await;
+    let (second, _) = driver_of(&testbed);
+    let clock = testbed.clock();
+    let watch = |driver: PoolDriver, size: u32| {
+        tokio::spawn(async move {
+            let mut watch = driver.keep(pools(size, "a: 1"));
+            while watch.next().await.is_some() {}
+        })
+    };
+    let few = watch(first, 2);
+    clock.sleep(Duration::from_secs(600)).await;
+    let many = watch(second, 4);
+    clock.sleep(Duration::from_secs(12 * 3600)).await;
+    few.abort();
+    many.abort();
+    let requests = testbed.history().requests();
+    let installed = requests.iter().filter(|it| it.query == "op=deploy");
+    assert!(installed.count() <= 6);
+    assert_eq!(held(&client).await.len(), 4, "the second one goes on");
+}
+
+/// A driver on a host whose clock is wrong.
+fn elsewhere(testbed: &Testbed, minutes: i64) -> PoolDriver {
+    let (now, sleep) = (testbed.clock(), testbed.clock());
+    let wrong = jiff::SignedDuration::from_mins(minutes);
+    let clock = Clock::new(
+        move || now.now() + wrong,
+        move |time| {
+            let sleep = sleep.clone();
+            async move { sleep.sleep(time).await }
+        },
+    );
+    let client = Client::builder(testbed.maas_url())
+        .api_key(testbed.maas_api_key().parse().unwrap())
+        .clock(clock)
+        .build()
+        .unwrap();
+    PoolDriver::new(client).watch(WatchOptions::new().interval(Duration::from_secs(100)))
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_host_with_a_wrong_clock_does_no_harm() {
+    for minutes in [-300, -20, 60] {
+        let testbed = Testbed::builder().speed(1000.0).healthy(true);
+        let testbed = testbed.start().await.unwrap();
+        let (driver, client) = driver_of(&testbed);
+        for image in ["jammy", "noble"] {
+            // A new program does not know yet that its clock is wrong.
+            let other = elsewhere(&testbed, minutes);
+            let file = with_image(3, image);
+            let (here, there) = tokio::join!(driver.apply(&file), other.apply(&file));
+            here.unwrap();
+            there.unwrap();
+        }
+        assert_eq!(held(&client).await.len(), 3);
+        let requests = testbed.history().requests();
+        let is_done = |op: &str, it: &&SeenRequest| it.query == op && it.status == Some(200);
+        let installed = requests.iter().filter(|it| is_done("op=deploy", it));
+        assert_eq!(installed.count(), 6, "{minutes} minutes");
+    }
+}
+
+/// Each node has a name of its own, and only the program that prepares a machine to go gives it back.
+#[tokio::test(flavor = "multi_thread")]
+async fn programs_with_one_document_share_the_work() {
+    // A program has to show now and then that it is alive.
+    let testbed = Testbed::builder().speed(500.0).start().await.unwrap();
+    let (driver, client) = driver_of(&testbed);
+    let (other, _) = driver_of(&testbed);
+    let file = pools(4, "a: 1");
+    let (here, there) = tokio::join!(driver.apply(&file), other.apply(&file));
+    here.unwrap();
+    there.unwrap();
+    let nodes = testbed.region().machines();
+    let nodes = nodes
+        .iter()
+        .filter_map(|it| it.annotations.get("palette-maas.node"));
+    assert_eq!(nodes.collect::<BTreeSet<_>>().len(), 4);
+
+    let clock = testbed.clock();
+    let (prepared, region) = (
+        Arc::new(std::sync::Mutex::new(BTreeSet::new())),
+        testbed.region(),
+    );
+    let done = prepared.clone();
+    let slow = driver.before_release(move |machine| {
+        let (clock, done, region) = (clock.clone(), done.clone(), region.clone());
+        async move {
+            clock.sleep(Duration::from_secs(1800)).await;
+            let status = region.machine(&machine.uid).unwrap().status;
+            assert_eq!(
+                status, "Deployed",
+                "{} is still being prepared",
+                machine.name
+            );
+            done.lock().unwrap().insert(machine.uid);
+            Ok::<(), Error>(())
+        }
+    });
+    let file = pools(2, "a: 1");
+    let slow = slow.apply(&file);
+    let late = async {
+        testbed.clock().sleep(Duration::from_secs(300)).await;
+        other.apply(&file).await
+    };
+    let (slow, late) = tokio::join!(slow, late);
+    slow.unwrap();
+    late.unwrap();
+    assert!(!prepared.lock().unwrap().is_empty());
+    assert_eq!(held(&client).await.len(), 2);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn apply_ends_when_somebody_gives_all_machines_back() {
+    let (testbed, driver, client) = region().await;
+    driver.apply(&pools(3, "a: 1")).await.unwrap();
+    let (other, _) = driver_of(&testbed);
+    let mut rollout = driver.apply(&pools(3, "a: 2"));
+    until(&mut rollout, "giving").await.unwrap();
+    let (deleted, rollout) = tokio::join!(other.delete("lab"), rollout.finish());
+    let error = rollout.unwrap_err();
+    assert_eq!(error.code(), "E_OTHER_DOCUMENT", "{error}");
+    deleted.unwrap();
+    assert!(held(&client).await.is_empty());
+    assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
+}

@@ -1,0 +1,147 @@
+//! Hooks and ready checks of machine pools.
+
+use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
+
+use lifecycle_core::spec::ReadyCheck;
+use lifecycle_driver::NodeSeen;
+use maas_client::UpdateSubnet;
+use sdk_transport::Error;
+use tokio::net::TcpListener;
+
+use crate::support::events::told;
+use crate::support::pools::{held, pools, region};
+
+type Names = Arc<Mutex<BTreeSet<String>>>;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_load_balancer_follows_the_machines() {
+    let (_testbed, driver, client) = region().await;
+    let balanced = Names::default();
+    let refused = Names::default();
+    let least = Arc::new(AtomicUsize::new(usize::MAX));
+    let fewest = least.clone();
+    let (joins, leaves, refuses) = (balanced.clone(), balanced.clone(), refused.clone());
+    let driver = driver
+        .after_deploy(move |machine: NodeSeen| {
+            joins.lock().unwrap().insert(machine.name);
+            async { Ok(()) }
+        })
+        .before_release(move |machine: NodeSeen| {
+            // The first one that is to go may not, the first time.
+            let mut refused = refuses.lock().unwrap();
+            let may_go = !refused.is_empty();
+            if may_go {
+                let mut balanced = leaves.lock().unwrap();
+                balanced.remove(&machine.name);
+                fewest.fetch_min(balanced.len(), Ordering::Relaxed);
+            } else {
+                refused.insert(machine.name);
+            }
+            async move {
+                let busy = || Error::invalid_input("it is rebuilding");
+                may_go.then_some(()).ok_or_else(busy)
+            }
+        });
+    driver.apply(&pools(3, "a: 1")).await.unwrap();
+    let first = held(&client).await;
+    assert_eq!(*balanced.lock().unwrap(), first);
+
+    let (applied, events) = told(driver.apply(&pools(3, "a: 2"))).await;
+    applied.unwrap();
+    assert_eq!(least.load(Ordering::Relaxed), 2, "one at a time");
+    let second = held(&client).await;
+    assert_eq!(*balanced.lock().unwrap(), second);
+    let text: Vec<String> = events.iter().map(ToString::to_string).collect();
+    let refused = refused.lock().unwrap().pop_first().unwrap();
+    let place = |words: &str| text.iter().position(|line| line.contains(words));
+    let warned =
+        place("it is rebuilding; it is called again in").unwrap_or_else(|| panic!("{text:#?}"));
+    let gone = place(&format!("giving {refused} back")).unwrap();
+    let others = first.iter().filter(|name| **name != refused);
+    let others = others.map(|name| place(&format!("giving {name} back")).unwrap());
+    assert!(others.min().unwrap() > warned, "{text:#?}");
+    assert!(gone > warned, "{text:#?}");
+
+    driver.delete("lab").await.unwrap();
+    assert!(balanced.lock().unwrap().is_empty());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_counts_when_its_port_answers() {
+    let (_testbed, driver, client) = region().await;
+    // The addresses of simulated machines belong to nobody; these are this machine's own.
+    for (number, subnet) in client.subnets().list().await.unwrap().iter().enumerate() {
+        let own = UpdateSubnet::new()
+            .cidr(format!("127.77.{number}.0/24"))
+            .gateway_ip(format!("127.77.{number}.1"));
+        client.subnets().update(subnet.id, &own).await.unwrap();
+    }
+    let free = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let port = free.local_addr().unwrap().port();
+    let mut file = pools(1, "a: 1");
+    file.document.pools[0].ready = ReadyCheck {
+        port: Some(port.into()),
+        within_s: 600_000,
+        ..ReadyCheck::default()
+    };
+    let mut operation = driver.apply(&file);
+    let mut listener = None;
+    while let Some(event) = operation.next().await {
+        let text = event.to_string();
+        assert_eq!(
+            text.contains("is ready"),
+            listener.is_some() && text.contains('●'),
+            "{text}"
+        );
+        if text.contains(&format!("is not ready: port {port} of")) {
+            let machine = driver.status("lab").await.unwrap().nodes.remove(0);
+            assert!(!machine.ready);
+            let address = machine.addresses[0].clone();
+            assert!(address.starts_with("127.77."), "{address}");
+            listener = Some(TcpListener::bind((address, port)).await.unwrap());
+        }
+    }
+    operation.finish().await.unwrap();
+    assert!(driver.status("lab").await.unwrap().nodes[0].ready);
+
+    // It runs on and does not answer: that is said, and nothing is taken away.
+    drop(listener);
+    let before = held(&client).await;
+    file.document.pools[0].ready.within_s = 60;
+    let error = driver.apply(&file).await.unwrap_err();
+    assert!(error.to_string().contains("does not answer"), "{error}");
+    assert_eq!(held(&client).await, before);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_that_is_no_longer_ready_is_replaced_if_the_document_says_so() {
+    let (_testbed, driver, client) = region().await;
+    let dead = Names::default();
+    let known = dead.clone();
+    let driver = driver.is_ready(move |machine: NodeSeen| {
+        let is_ready = !known.lock().unwrap().contains(&machine.name);
+        async move { Ok(is_ready) }
+    });
+    let mut file = pools(3, "a: 1");
+    file.document.pools[0].ready.replace_after_s = Some(1200);
+    driver.apply(&file).await.unwrap();
+    let before = held(&client).await;
+
+    // All at once: that is no fault of the machines.
+    dead.lock().unwrap().extend(before.clone());
+    let error = driver.apply(&file).await.unwrap_err();
+    assert!(error.to_string().contains("is_ready says no"), "{error}");
+    assert_eq!(held(&client).await, before);
+
+    let broken = before.first().unwrap().clone();
+    *dead.lock().unwrap() = BTreeSet::from([broken.clone()]);
+    let (applied, events) = told(driver.apply(&file)).await;
+    let applied = applied.unwrap();
+    assert!(applied.duration_s >= 1200, "{}", applied.duration_s);
+    let after = held(&client).await;
+    assert_eq!(after.len(), 3);
+    assert!(!after.contains(&broken), "{events:#?}");
+    assert_eq!(before.intersection(&after).count(), 2, "{events:#?}");
+}

@@ -1,0 +1,219 @@
+//! Machines that are to be given back: what keeps them, and what is left when that is broken off.
+
+use std::time::Duration;
+
+use lifecycle_core::MachineSet;
+use lifecycle_driver::IN_MAINTENANCE;
+use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use maas_client::Client;
+use testbed::{Fault, FaultKind, Testbed};
+
+use crate::support::events::told;
+use crate::support::pools::{held, keeping, pools, region, store};
+use crate::support::simulated_time;
+
+const SETTING: &str = "enable_disk_erasing_on_release";
+
+async fn erase_disks(client: &Client, erase: bool) {
+    let settings = client.configuration();
+    settings.set(SETTING, erase.into()).await.unwrap();
+}
+
+/// Three servers whose disk `sdb` holds data.
+async fn storage() -> (Testbed, PoolDriver, Client) {
+    let (testbed, driver, client) = region().await;
+    let machines = store(&client, 3).await;
+    driver.apply(&keeping(3, "a: 1", "sdb")).await.unwrap();
+    for machine in &machines {
+        testbed.region().fill_disks(&machine.hostname).unwrap();
+    }
+    (testbed, driver, client)
+}
+
+fn all_kept(testbed: &Testbed) -> bool {
+    let region = testbed.region();
+    let machines = region.machines().into_iter();
+    let mut disks = machines.flat_map(|it| region.disks(&it.hostname).unwrap());
+    // What MAAS does not know is kept.
+    disks.all(|disk| disk.known || disk.survived)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nothing_is_given_back_once_maas_erases_what_is_kept() {
+    let (testbed, driver, client) = storage().await;
+    let mut changes = testbed.region().subscribe();
+    let mut rollout = driver.apply(&keeping(3, "a: 2", "sdb"));
+    let mut is_on = false;
+    while let Some(event) = rollout.next().await {
+        if !is_on && event.to_string().contains("is ready") {
+            is_on = true;
+            erase_disks(&client, true).await;
+        }
+    }
+    assert!(is_on);
+    let error = rollout.finish().await.unwrap_err();
+    let deletion = driver.delete("lab").await.unwrap_err();
+    for error in [error, deletion] {
+        assert!(
+            error.message().contains("also those that storage keeps"),
+            "{error}"
+        );
+        assert!(error.hint().unwrap().contains(SETTING), "{error}");
+    }
+    let mut watch = driver.keep(keeping(3, "a: 2", "sdb"));
+    while let Some(event) = watch.next().await {
+        if event.to_string().contains("also those that storage keeps") {
+            break;
+        }
+    }
+    drop(watch);
+    while let Ok(change) = changes.try_recv() {
+        assert_ne!(change.to, "Disk erasing");
+    }
+    assert!(all_kept(&testbed));
+
+    erase_disks(&client, false).await;
+    driver.apply(&keeping(3, "a: 2", "sdb")).await.unwrap();
+    driver.delete("lab").await.unwrap();
+    assert!(all_kept(&testbed));
+}
+
+/// Between the question and the release lies no time that could be taken away.
+#[tokio::test(flavor = "multi_thread")]
+async fn erasing_that_begins_at_the_very_moment_is_broken_off() {
+    let (testbed, driver, client) = storage().await;
+    erase_disks(&client, true).await;
+    let not_yet = FaultKind::Status {
+        status: 200,
+        retry_after: None,
+        body: Some("false".to_owned()),
+    };
+    let asked = Fault::new("GET", "*/maas/", not_yet);
+    testbed.faults().order(asked);
+    let mut changes = testbed.region().subscribe();
+    // The server has to start before anything is erased.
+    testbed.clock().set_speed(20.0).unwrap();
+    let error = driver.delete("lab").await.unwrap_err();
+    assert!(error.hint().unwrap().contains(SETTING), "{error}");
+    assert_eq!(changes.recv().await.unwrap().to, "Disk erasing");
+    assert_eq!(changes.recv().await.unwrap().to, "Failed disk erasing");
+    assert!(all_kept(&testbed));
+
+    testbed.clock().set_speed(3000.0).unwrap();
+    testbed.faults().clear();
+    erase_disks(&client, false).await;
+    driver.delete("lab").await.unwrap();
+    assert!(held(&client).await.is_empty() && all_kept(&testbed));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pools_are_kept_while_somebody_works_on_one_of_their_machines() {
+    let (_testbed, driver, client) = region().await;
+    driver.apply(&pools(2, "a: 1")).await.unwrap();
+    let machines = held(&client).await;
+    let worked_on = machines.first().unwrap();
+    let set = MachineSet::Machine(worked_on.clone());
+    driver.begin_maintenance(&set).await.unwrap();
+    for file in [None, Some(pools(2, "a: 1"))] {
+        let deletion = match &file {
+            Some(file) => driver.give_back(file),
+            None => driver.delete("lab"),
+        };
+        let error = deletion.await.unwrap_err();
+        assert_eq!(error.code(), IN_MAINTENANCE);
+        assert!(error.message().contains(&**worked_on), "{error}");
+        assert_eq!(held(&client).await, machines, "nothing is given back");
+    }
+    driver.end_maintenance(&set).await.unwrap();
+
+    // It begins when the deletion has begun: the others go.
+    let mut deletion = driver.delete("lab");
+    deletion.next().await.unwrap();
+    driver.begin_maintenance(&set).await.unwrap();
+    while deletion.next().await.is_some() {}
+    let error = deletion.finish().await.unwrap_err().to_string();
+    assert!(error.contains(&**worked_on), "{error}");
+    assert_eq!(held(&client).await.iter().collect::<Vec<_>>(), [worked_on]);
+    driver.end_maintenance(&set).await.unwrap();
+    driver.delete("lab").await.unwrap();
+    assert!(held(&client).await.is_empty());
+}
+
+fn same_machines() -> PoolsFile {
+    let mut file = pools(2, "a: 1");
+    file.document.pools[0].same_machine = true;
+    file
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_deletion_that_was_killed_reserves_no_machine() {
+    let (testbed, driver, client) = region().await;
+    for has_document in [false, true] {
+        driver.apply(&same_machines()).await.unwrap();
+        let own = held(&client).await;
+        let has_any = |status: &str| {
+            let machines = testbed.region().machines().into_iter();
+            let mut held = machines.filter(|it| own.contains(&it.hostname));
+            held.any(|it| it.status == status)
+        };
+        // Slowly enough that the program can be killed while MAAS switches them off.
+        testbed.clock().set_speed(20.0).unwrap();
+        let killed = driver.clone();
+        let deletion = tokio::spawn(async move { killed.delete("lab").await });
+        while has_any("Deployed") {
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+        deletion.abort();
+        assert!(deletion.await.is_err() && has_any("Releasing"));
+        testbed.clock().set_speed(3000.0).unwrap();
+        while has_any("Releasing") {
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+        assert!(!testbed.leftovers().is_empty(), "a tag reserves them");
+        let again = if has_document {
+            driver.give_back(&same_machines()).await
+        } else {
+            driver.delete("lab").await
+        };
+        assert!(again.unwrap().machines.is_empty());
+        assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
+        driver.delete("lab").await.unwrap_err();
+    }
+}
+
+/// MAAS answers so if the power controller of a server does not (`models/node.py`, `_stop`), and has the server as before.
+#[tokio::test]
+async fn a_machine_that_maas_does_not_take_back_is_named_within_minutes() {
+    let testbed = Testbed::builder().paused(true).start().await.unwrap();
+    let client = simulated_time::maas(&testbed);
+    let driver = PoolDriver::new(client.clone()).watch(simulated_time::watch());
+    driver.apply(&pools(3, "a: 1")).await.unwrap();
+    let machines = held(&client).await;
+    let stays = machines.first().unwrap();
+    let system_id = testbed.region().machine_named(stays).unwrap().system_id;
+    let why = "No rack controllers can access the BMC of node";
+    let refusal = FaultKind::Status {
+        status: 503,
+        retry_after: None,
+        body: Some(format!("{why} {stays}")),
+    };
+    let path = format!("*/machines/{system_id}/");
+    testbed
+        .faults()
+        .order(Fault::new("POST", &path, refusal).op("release"));
+    let began = testbed.clock().now();
+    let (outcome, events) = told(driver.delete("lab")).await;
+    let took = testbed.clock().now().duration_since(began);
+    let error = outcome.unwrap_err().to_string();
+    assert!(error.contains(why) && error.contains(&**stays), "{error}");
+    assert!(took.as_secs() < 3600, "{took:#}");
+    let tries = events
+        .iter()
+        .filter(|event| event.to_string() == format!("giving {stays} back"));
+    assert!(tries.count() < 10);
+    assert_eq!(held(&client).await.iter().collect::<Vec<_>>(), [stays]);
+
+    testbed.faults().clear();
+    driver.delete("lab").await.unwrap();
+    assert!(held(&client).await.is_empty());
+}

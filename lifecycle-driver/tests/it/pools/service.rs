@@ -1,0 +1,687 @@
+//! Servers of pools that are restarted and tested in turns.
+
+use std::time::Duration;
+
+use lifecycle_core::MachineSet;
+use lifecycle_core::spec::KubernetesWorkers;
+use lifecycle_driver::WatchOptions;
+use lifecycle_driver::pools::{PoolDriver, PoolsFile, ServiceOptions};
+use maas_client::{
+    Client, CreateScript, HardwareType, Machine, MachineFilter, MachineUpdate, NodeStatus,
+    PowerParameters, ScriptType,
+};
+use sdk_transport::ErrorKind;
+use serde_json::Value;
+use tempfile::TempDir;
+use testbed::{Fault, FaultKind, Testbed};
+
+use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::pools::{held, pools};
+use crate::support::requests::{changes, check_power, power_cuts, powers_off};
+
+/// MAAS can ask only some of the machines to shut down; the driver does that with the others.
+fn driver_of(testbed: &Testbed) -> (PoolDriver, Client) {
+    let (driver, client) = crate::support::pools::driver_of(testbed);
+    (driver.shut_down(powers_off(testbed)), client)
+}
+
+async fn region() -> (Testbed, PoolDriver, Client) {
+    let (testbed, ..) = crate::support::pools::region().await;
+    let (driver, client) = driver_of(&testbed);
+    (testbed, driver, client)
+}
+
+async fn machines(client: &Client) -> Vec<Machine> {
+    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let machines = client.machines().list(&ours).await.unwrap();
+    let mut machines: Vec<Machine> = machines.into_iter().collect();
+    machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
+    machines
+}
+
+/// Services the pools, and gives what was told; no two servers may be away at once.
+async fn serviced(
+    testbed: &Testbed,
+    driver: &PoolDriver,
+    file: &PoolsFile,
+    options: &ServiceOptions,
+) -> (String, Result<Vec<String>, sdk_transport::Error>) {
+    let mut service = driver.service(file, options);
+    let mut told = String::new();
+    while let Some(event) = service.next().await {
+        told.push_str(&format!("{event}\n"));
+        let region = testbed.region().machines();
+        let ours = region
+            .iter()
+            .filter(|it| it.agent_name == "palette-maas.lab");
+        let away = ours.filter(|it| it.status == "Testing");
+        assert!(away.count() <= 1, "{told}");
+    }
+    let ended = service.finish().await;
+    (told, ended.map(|serviced| serviced.machines))
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn servers_are_restarted_one_after_the_other() {
+    let (testbed, driver, client) = region().await;
+    let file = pools(3, "a: 1");
+    driver.apply(&file).await.unwrap();
+    let ours: Vec<String> = held(&client).await.into_iter().collect();
+    let options = ServiceOptions::new();
+    let preview = driver.preview_service(&file, &options).await.unwrap();
+    assert!(preview.feasible() && preview.machines == ours, "{preview}");
+
+    testbed.history().clear();
+    let (told, machines) = serviced(&testbed, &driver, &file, &options).await;
+    assert_eq!(machines.unwrap(), ours, "{told}");
+    check_power(&testbed);
+    let ours = self::machines(&client).await;
+    let asked = ours.iter().filter(|it| it.power_type == "ipmi").count();
+    let requests = testbed.history().requests();
+    let switched = |op: &str| {
+        let op = format!("op={op}");
+        requests.iter().filter(|it| it.query.contains(&op)).count()
+    };
+    assert_eq!(
+        (switched("power_off"), switched("power_on")),
+        (asked, 3),
+        "{told}"
+    );
+    for machine in ours {
+        assert_eq!(machine.status, NodeStatus::Deployed);
+        let notes = machine.workload_annotations;
+        assert!(!notes.contains_key("palette-maas.service"), "{notes:?}");
+    }
+    // Nothing is left to be done for the pools themselves.
+    let preview = driver.preview(&file).await.unwrap();
+    assert!(preview.steps.is_empty(), "{preview}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_first_failed_test_stops_the_rest_and_no_server_is_lost() {
+    let (testbed, driver, client) = region().await;
+    let file = pools(6, "a: 1");
+    driver.apply(&file).await.unwrap();
+    let (by_hand, ours): (Vec<Machine>, Vec<Machine>) = machines(&client)
+        .await
+        .into_iter()
+        .partition(|it| it.power_type == "manual");
+    assert!(!by_hand.is_empty() && ours.len() == 4);
+    // MAAS cannot switch these on again.
+    let restart = ServiceOptions::new();
+    let preview = driver.preview_service(&file, &restart).await.unwrap();
+    let preview = preview.to_string();
+    for machine in &by_hand {
+        let left_out = format!("{} is left out", machine.hostname);
+        assert!(preview.contains(&left_out), "{preview}");
+    }
+    let third = &ours[2].hostname;
+    let region = testbed.region();
+    region.fail_test(third, "memtester", "bit 3 is stuck\n", Some(1));
+    let options = ServiceOptions::new().tests(["memtester"]);
+
+    let (told, failed) = serviced(&testbed, &driver, &file, &options).await;
+    let error = failed.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::FailedState, "{error}: {told}");
+    let text = error.to_string();
+    assert!(
+        text.contains("bit 3 is stuck") && text.contains("the same call"),
+        "{text}"
+    );
+    let fourth = &ours[3].hostname;
+    assert!(!told.contains(&format!("testing {fourth}")), "{told}");
+    // Whoever applies the pools meanwhile leaves the server alone.
+    let (other, _) = driver_of(&testbed);
+    other.apply(&file).await.unwrap();
+    assert_eq!(machines(&client).await.len(), 6);
+
+    let preview = driver.preview_service(&file, &options).await.unwrap();
+    assert_eq!(preview.machines, [third.clone(), fourth.clone()]);
+    let (told, machines_done) = serviced(&testbed, &driver, &file, &options).await;
+    assert_eq!(machines_done.unwrap().len(), 4, "{told}");
+    let tests = told
+        .lines()
+        .filter(|line| line.contains("testing "))
+        .count();
+    assert_eq!(tests, 2, "none is tested twice: {told}");
+    let machines = machines(&client).await;
+    let machines = machines.iter().filter(|it| it.power_type != "manual");
+    // All have passed it by now.
+    let mut lately = options.clone();
+    lately.older_than_s = Some(30 * 86_400);
+    let preview = driver.preview_service(&file, &lately).await.unwrap();
+    assert!(preview.machines.is_empty(), "{preview}");
+    for (machine, before) in machines.zip(&ours) {
+        assert_eq!(machine.status, NodeStatus::Deployed);
+        assert_eq!(
+            (&machine.system_id, &machine.owner),
+            (&before.system_id, &before.owner)
+        );
+    }
+    check_power(&testbed);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn what_would_cost_a_server_its_disks_is_refused_before_anything_is_done() {
+    let (testbed, driver, client) = region().await;
+    let file = pools(2, "a: 1");
+    driver.apply(&file).await.unwrap();
+    testbed.history().clear();
+    for (test, expected) in [
+        ("badblocks-destructive", "writes on the disks"),
+        ("nothing-like-it", "no testing script"),
+    ] {
+        let options = ServiceOptions::new().tests([test]);
+        let error = driver.service(&file, &options).await.unwrap_err();
+        assert!(error.to_string().contains(expected), "{error}");
+    }
+    let mut unknown = ServiceOptions::new();
+    unknown.pools = vec!["sorage".to_owned()];
+    let error = driver.service(&file, &unknown).await.unwrap_err();
+    assert!(error.to_string().contains("it has storage"), "{error}");
+    let requests = testbed.history().requests();
+    assert!(requests.iter().all(|request| request.method == "GET"));
+    assert_eq!(held(&client).await.len(), 2);
+}
+
+struct Workers {
+    testbed: Testbed,
+    driver: PoolDriver,
+    client: Client,
+    kubernetes: Kubernetes,
+    file: PoolsFile,
+    _folder: TempDir,
+}
+
+/// So many deployed workers, each with a pod of `shop/web`, of which one may be away.
+async fn workers(size: u32) -> Workers {
+    // Enough of them can be switched.
+    let machines = 39 + 4 * size as usize;
+    let testbed = Testbed::builder().speed(3000.0).machines(machines).start();
+    let testbed = testbed.await.unwrap();
+    let (driver, client) = driver_of(&testbed);
+    let all = client.machines().list(&MachineFilter::new()).await.unwrap();
+    for machine in all.iter().filter(|it| it.power_type == "manual") {
+        let set = MachineSet::Machine(machine.hostname.clone());
+        driver.begin_maintenance(&set).await.unwrap();
+    }
+    let kubernetes = Kubernetes::start().await;
+    kubernetes.follow(&testbed);
+    kubernetes.follow_power(&testbed);
+    let folder = tempfile::tempdir().unwrap();
+    kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
+    let mut file = pools(size, "a: 1");
+    file.document.kubernetes = Some(KubernetesWorkers {
+        kubeconfig: "workers.kubeconfig".to_owned(),
+        context: None,
+    });
+    let pool = &mut file.document.pools[0];
+    pool.machines.resource_pool = "default".to_owned();
+    // The region's clock runs 3,000 times as fast as that of the test.
+    (pool.drain_deadline_s, pool.ready.within_s) = (1_000_000, 1_000_000);
+    let path = folder.path().join("pools.yaml");
+    let file = PoolsFile::new(file.document, file.positions, path.to_str().unwrap());
+    driver.apply(&file).await.unwrap();
+    for _ in 0..size {
+        kubernetes.state().serve();
+    }
+    kubernetes.state().least = size as usize - 1;
+    Workers {
+        testbed,
+        driver,
+        client,
+        kubernetes,
+        file,
+        _folder: folder,
+    }
+}
+
+impl Workers {
+    fn check_nodes(&self) {
+        let state = self.kubernetes.state();
+        let cordoned = |node: &&Value| node["spec"]["unschedulable"] == true;
+        let cordoned: Vec<&Value> = state.nodes.values().filter(cordoned).collect();
+        assert!(cordoned.is_empty(), "{cordoned:#?}");
+        assert!(state.lost.is_empty(), "{:?}", state.lost);
+    }
+}
+
+/// Workers are emptied within the disruption budgets, and wait for their Nodes to have started anew.
+#[tokio::test(flavor = "multi_thread")]
+async fn workers_leave_and_come_back_within_the_budgets() {
+    let workers = workers(3).await;
+    let Workers {
+        driver,
+        kubernetes,
+        file,
+        ..
+    } = &workers;
+    let boots = || {
+        let state = kubernetes.state();
+        let boots = state.nodes.values().map(|node| &node["status"]["nodeInfo"]);
+        boots.cloned().collect::<Vec<_>>()
+    };
+    for options in [
+        ServiceOptions::new(),
+        ServiceOptions::new().tests(["memtester"]),
+    ] {
+        let before = boots();
+        let mut service = driver.service(file, &options);
+        while let Some(event) = service.next().await {
+            let state = kubernetes.state();
+            assert!(state.serving() >= state.least, "{event}");
+        }
+        assert_eq!(service.finish().await.unwrap().machines.len(), 3);
+        assert!(before.iter().all(|boot| !boots().contains(boot)));
+        workers.check_nodes();
+    }
+    assert_eq!(held(&workers.client).await.len(), 3);
+
+    // No pod may leave: the server stays in service.
+    kubernetes.state().least = 3;
+    let mut hurried = file.clone();
+    hurried.document.pools[0].drain_deadline_s = 600;
+    let restart = ServiceOptions::new();
+    let preview = driver.preview_service(&hurried, &restart).await.unwrap();
+    let preview = preview.to_string();
+    assert!(
+        preview.contains("budget shop/web lets no pod go now"),
+        "{preview}"
+    );
+    let error = driver.service(&hurried, &ServiceOptions::new()).await;
+    let error = error.unwrap_err().to_string();
+    assert!(
+        error.contains("the disruption budget shop/web keeps"),
+        "{error}"
+    );
+    workers.check_nodes();
+    check_power(&workers.testbed);
+}
+
+/// The autoscaler has to leave the Node of a server alone that is away, and goes on afterwards as people want it.
+#[tokio::test(flavor = "multi_thread")]
+async fn the_autoscaler_leaves_nodes_alone_while_their_servers_are_away() {
+    const DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+    let workers = workers(3).await;
+    let of_people = ["", "true", "false"];
+    let annotations = || {
+        let state = workers.kubernetes.state();
+        let annotations = |node: &Value| node["metadata"]["annotations"].clone();
+        state.nodes.values().map(annotations).collect::<Vec<_>>()
+    };
+    for (node, value) in workers.kubernetes.state().nodes.values_mut().zip(of_people) {
+        if !value.is_empty() {
+            node["metadata"]["annotations"][DISABLED] = value.into();
+        }
+    }
+    let before = annotations();
+    let mut service = workers
+        .driver
+        .service(&workers.file, &ServiceOptions::new());
+    let mut away = 0;
+    while let Some(event) = service.next().await {
+        let state = workers.kubernetes.state();
+        for node in state.nodes.values() {
+            let is_away = node["spec"]["unschedulable"] == true;
+            let value = &node["metadata"]["annotations"][DISABLED];
+            assert!(!is_away || value == "true", "{event}: {node:#}");
+            away += usize::from(is_away);
+        }
+    }
+    service.finish().await.unwrap();
+    assert!(away >= 3, "{away}");
+    assert_eq!(annotations(), before);
+
+    // A server that cannot leave stays as it was, too.
+    workers.kubernetes.state().least = 3;
+    let mut hurried = workers.file.clone();
+    hurried.document.pools[0].drain_deadline_s = 600;
+    let refused = workers.driver.service(&hurried, &ServiceOptions::new());
+    refused.await.unwrap_err();
+    assert_eq!(annotations(), before);
+    check_power(&workers.testbed);
+}
+
+/// Whenever a program is killed, the next one goes on: no budget is broken, no server is tested twice, and none stays out of service.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_service_that_is_killed_again_and_again_ends_all_the_same() {
+    let workers = workers(5).await;
+    // The next program waits two simulated minutes for what the killed one has sent: a busy machine needs some of them to deliver it.
+    workers.testbed.clock().set_speed(600.0).unwrap();
+    let options = ServiceOptions::new().tests(["memtester"]);
+    workers.testbed.history().clear();
+    let (mut seed, mut calls) = (372_u64, 0);
+    let serviced = 'calls: loop {
+        calls += 1;
+        assert!(calls < 100, "it does not come to an end");
+        let mut service = workers.driver.service(&workers.file, &options);
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        let end = tokio::time::sleep(Duration::from_millis(100 + (seed >> 33) % 2100));
+        tokio::pin!(end);
+        loop {
+            tokio::select! {
+                () = &mut end => continue 'calls,
+                event = service.next() => {
+                    let state = workers.kubernetes.state();
+                    assert!(state.serving() >= state.least, "{event:?}");
+                    if event.is_none() {
+                        break;
+                    }
+                }
+            }
+        }
+        break service.finish().await.unwrap();
+    };
+    assert_eq!(serviced.machines.len(), 5);
+    assert!(calls > 3, "{calls} calls");
+    let requests = workers.testbed.history().requests();
+    let tests = requests.iter().filter(|it| it.query.contains("op=test"));
+    let mut tested: Vec<&str> = tests.map(|it| &*it.path).collect();
+    tested.sort_unstable();
+    let count = tested.len();
+    tested.dedup();
+    assert_eq!((count, tested.len()), (5, 5), "after {calls} calls");
+    workers.check_nodes();
+    check_power(&workers.testbed);
+}
+
+/// A machine that fails its tests is set aside before anything is installed on it, and another one takes its place.
+#[tokio::test(flavor = "multi_thread")]
+async fn new_machines_pass_their_tests_before_they_are_installed() {
+    let (testbed, driver, client) = region().await;
+    let plain = pools(3, "a: 1");
+    let preview = driver.preview(&plain).await.unwrap();
+    let (_, first) = preview.steps.first().unwrap();
+    let names = testbed.region().machines();
+    let bad = names.iter().find(|it| first.contains(&*it.hostname));
+    let bad = bad.unwrap().hostname.clone();
+    let region = testbed.region();
+    region.fail_test(&bad, "memtester", "bit 3 is stuck\n", None);
+
+    let mut file = pools(3, "a: 1");
+    file.document.pools[0].tests = vec!["memtester".to_owned()];
+    let preview = driver.preview(&file).await.unwrap().to_string();
+    assert!(
+        preview.contains("new machines first pass memtester"),
+        "{preview}"
+    );
+    file.document.pools[0].tests = vec!["memtest".to_owned()];
+    let preview = driver.preview(&file).await.unwrap().to_string();
+    assert!(
+        preview.contains("MAAS has no testing script memtest"),
+        "{preview}"
+    );
+    file.document.pools[0].tests = vec!["memtester".to_owned()];
+    let mut applying = driver.apply(&file);
+    let mut told = String::new();
+    while let Some(event) = applying.next().await {
+        told.push_str(&format!("{event}\n"));
+    }
+    applying.finish().await.unwrap();
+    assert!(told.contains("bit 3 is stuck"), "{told}");
+    let ours = machines(&client).await;
+    let (failed, ours): (Vec<&Machine>, Vec<&Machine>) =
+        ours.iter().partition(|it| it.hostname == bad);
+    assert_eq!(failed[0].status, NodeStatus::Broken, "{told}");
+    assert_eq!(ours.len(), 3, "{told}");
+    assert!(ours.iter().all(|it| it.status == NodeStatus::Deployed));
+    for machine in &ours {
+        let steps = [
+            "Allocated → Testing",
+            "Testing → Allocated",
+            "Allocated → Deploying",
+        ];
+        let places = steps.map(|step| told.rfind(&format!("{} {step}", machine.hostname)));
+        assert!(places[0].is_some() && places.is_sorted(), "{told}");
+    }
+
+    // Others find nothing to do, and the machine can be taken again once it is mended.
+    let (other, _) = driver_of(&testbed);
+    assert!(other.preview(&file).await.unwrap().steps.is_empty());
+    assert!(other.preview(&plain).await.unwrap().steps.is_empty());
+    region.pass_tests(&bad);
+    client
+        .machine(&failed[0].system_id)
+        .mark_fixed(None)
+        .await
+        .unwrap();
+    driver.delete("lab").await.unwrap();
+    let left = client.machines().list(&MachineFilter::new()).await.unwrap();
+    assert!(
+        left.iter()
+            .all(|it| it.status != NodeStatus::Deployed || it.workload_annotations.is_empty())
+    );
+    let mended = left.iter().find(|it| it.hostname == bad).unwrap();
+    assert!(mended.status == NodeStatus::Ready && mended.workload_annotations.is_empty());
+}
+
+/// The time of a call ends it, whatever it waits for then. The next one finds the server that is out of service.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_call_ends_with_its_time_and_names_the_server_that_is_away() {
+    let (testbed, driver, client) = region().await;
+    let file = pools(2, "a: 1");
+    driver.apply(&file).await.unwrap();
+    let ours: Vec<String> = held(&client).await.into_iter().collect();
+    let hurried = |seconds: u64| {
+        let watch = WatchOptions::new().interval(Duration::from_secs(20));
+        driver
+            .clone()
+            .watch(watch.timeout(Duration::from_secs(seconds)))
+    };
+    for options in [
+        ServiceOptions::new(),
+        ServiceOptions::new().tests(["memtester"]),
+    ] {
+        // Slow enough for the first server to leave, and not to be back.
+        testbed.clock().set_speed(100.0).unwrap();
+        let began_ms = testbed.clock().now_millis();
+        let error = hurried(300).service(&file, &options).await.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
+        let expected = format!("{} is out of service", ours[0]);
+        assert!(error.to_string().contains(&expected), "{error}");
+        let passed_ms = testbed.clock().now_millis() - began_ms;
+        assert!(passed_ms < 600_000, "{passed_ms} ms");
+
+        testbed.clock().set_speed(3000.0).unwrap();
+        let serviced = driver.service(&file, &options).await.unwrap();
+        assert_eq!(serviced.machines, ours);
+    }
+    let mut between = ServiceOptions::new();
+    between.between_s = 100_000;
+    let error = hurried(50_000).service(&file, &between).await.unwrap_err();
+    let error = error.to_string();
+    assert!(error.contains("none is out of service"), "{error}");
+    check_power(&testbed);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_region_that_knows_no_vm_hosts_any_more_has_none() {
+    let (testbed, driver, _) = region().await;
+    let file = pools(1, "a: 1");
+    driver.apply(&file).await.unwrap();
+    let removed = FaultKind::Status {
+        status: 410,
+        retry_after: None,
+        body: Some("VM host (KVM) support has been removed from MAAS.".to_owned()),
+    };
+    let removed = Fault::new("GET", "/MAAS/api/2.0/vm-hosts/", removed);
+    testbed.faults().order(removed);
+    let serviced = driver.service(&file, &ServiceOptions::new()).await;
+    assert_eq!(serviced.unwrap().machines.len(), 1);
+    check_power(&testbed);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_tag_is_passed_with_all_of_its_scripts() {
+    let (testbed, driver, client) = region().await;
+    let file = pools(1, "a: 1");
+    driver.apply(&file).await.unwrap();
+    let due = async |test: &str| {
+        let mut options = ServiceOptions::new().tests([test]);
+        options.older_than_s = Some(30 * 86_400);
+        let preview = driver.preview_service(&file, &options).await.unwrap();
+        assert!(preview.feasible(), "{preview}");
+        preview.machines.len() == 1
+    };
+    let test = async |test: &str| {
+        let options = ServiceOptions::new().tests([test]);
+        driver.service(&file, &options).await.unwrap();
+    };
+    test("7z").await;
+    assert!(!due("7z").await && due("cpu").await);
+    test("cpu").await;
+    assert!(!due("cpu").await);
+    // MAAS gives each script the tag of its kind of hardware, and no other kind's.
+    let tagged = CreateScript::new()
+        .kind(ScriptType::Testing)
+        .hardware_type(HardwareType::Cpu);
+    let scripts = client.scripts();
+    let text = "#!/bin/sh\ntrue\n";
+    scripts.create("new-one", text, &tagged).await.unwrap();
+    assert!(due("cpu").await);
+    check_power(&testbed);
+}
+
+/// Servers that others have away count, before a call begins and while it goes on.
+#[tokio::test(flavor = "multi_thread")]
+async fn no_more_servers_are_away_than_may_be() {
+    let (testbed, driver, client) = region().await;
+    let file = pools(6, "a: 1");
+    driver.apply(&file).await.unwrap();
+    let mut ours = machines(&client).await;
+    ours.retain(|it| it.power_type != "manual");
+    let [first, second, third, fourth] = &*ours else {
+        panic!("{ours:?}");
+    };
+    let refused = async |options: &ServiceOptions, why: &str| {
+        check_power(&testbed);
+        testbed.history().clear();
+        let error = driver.service(&file, options).await.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::Refused, "{error}");
+        let error = error.to_string();
+        assert!(
+            error.contains("away already") && error.contains(why),
+            "{error}"
+        );
+        let requests = testbed.history().requests();
+        assert!(requests.iter().all(|request| request.method == "GET"));
+    };
+    let restart = ServiceOptions::new();
+    let mut two = restart.clone();
+    two.max_parallel = Some(2);
+
+    let maintained = MachineSet::Machine(first.hostname.clone());
+    driver.begin_maintenance(&maintained).await.unwrap();
+    let why = format!("{} (it is in maintenance)", first.hostname);
+    refused(&restart, &why).await;
+    driver.end_maintenance(&maintained).await.unwrap();
+    let locked = client.machine(&first.system_id);
+    locked.lock(None).await.unwrap();
+    refused(&restart, &format!("{} (it is locked)", first.hostname)).await;
+
+    // One more may be away, until somebody takes it: the last one is left out.
+    let mut service = driver.service(&file, &two);
+    let mut told = String::new();
+    while let Some(event) = service.next().await {
+        let event = event.to_string();
+        if event.contains(&format!("restarting {}", second.hostname)) {
+            let last = MachineSet::Machine(fourth.hostname.clone());
+            driver.begin_maintenance(&last).await.unwrap();
+        } else if event.contains("away already") {
+            locked.unlock(None).await.unwrap();
+        }
+        told.push_str(&format!("{event}\n"));
+    }
+    let serviced = service.finish().await.unwrap();
+    let expected = [&second.hostname, &third.hostname];
+    assert_eq!(
+        serviced.machines.iter().collect::<Vec<_>>(),
+        expected,
+        "{told}"
+    );
+    assert!(told.contains("away already"), "{told}");
+    let left_out = format!("{} is left out: it is in maintenance", fourth.hostname);
+    assert!(told.contains(&left_out), "{told}");
+    let last = MachineSet::Machine(fourth.hostname.clone());
+    driver.end_maintenance(&last).await.unwrap();
+
+    // What failed its tests is out of service for another call.
+    let region = testbed.region();
+    region.fail_test(&first.hostname, "memtester", "bit 3 is stuck\n", Some(1));
+    let tests = ServiceOptions::new().tests(["memtester"]);
+    driver.service(&file, &tests).await.unwrap_err();
+    refused(&restart, "out of service for memtester").await;
+    let serviced = driver.service(&file, &two).await.unwrap();
+    assert!(!serviced.machines.contains(&first.hostname), "{serviced}");
+    let serviced = driver.service(&file, &tests).await.unwrap();
+    assert!(serviced.machines.contains(&first.hostname), "{serviced}");
+    check_power(&testbed);
+}
+
+/// MAAS begins a test on a running server by cutting its power, unless it is off by then.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_system_is_shut_down_before_its_server_is_tested() {
+    let (testbed, driver, client) = crate::support::pools::region().await;
+    let file = pools(2, "a: 1");
+    driver.apply(&file).await.unwrap();
+    // Both kinds, one of which MAAS has asked to shut down.
+    let mut names = Vec::new();
+    for (machine, kind) in machines(&client).await.iter().zip(["ipmi", "redfish"]) {
+        let mut update = MachineUpdate::new();
+        update.power_type = Some(kind.to_owned());
+        let parameters = PowerParameters::new().with("power_address", "10.250.9.9");
+        update.power_parameters = Some(parameters.with("power_user", "a").with("power_pass", "b"));
+        client
+            .machine(&machine.system_id)
+            .update(&update)
+            .await
+            .unwrap();
+        names.push(machine.hostname.clone());
+    }
+    let mut options = ServiceOptions::new().tests(["memtester"]);
+    let refused = format!("MAAS would cut the power of {}:", names[1]);
+    for options in [&options, &ServiceOptions::new()] {
+        testbed.history().clear();
+        let error = driver.service(&file, options).await.unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::Refused);
+        assert!(error.to_string().contains(&refused), "{error}");
+        assert_eq!(changes(&testbed), Vec::<String>::new());
+    }
+    options.allow_power_cut = true;
+    let preview = driver.preview_service(&file, &options).await.unwrap();
+    let cut = format!("W_POWER_CUT: MAAS cuts the power of {}:", names[1]);
+    assert!(preview.to_string().contains(&cut), "{preview}");
+
+    // Its answer takes longer than anybody waits.
+    let late = FaultKind::Status {
+        status: 500,
+        retry_after: None,
+        body: Some("timed out".to_owned()),
+    };
+    let late = Fault::new("POST", "*/machines/*", late)
+        .op("power_off")
+        .deed_done();
+    testbed.faults().order(late);
+    let (told, outcome) = serviced(&testbed, &driver, &file, &options).await;
+    outcome.unwrap();
+    let (asked, cut) = (&names[0], &names[1]);
+    let down = told.find(&format!("shutting {asked} down"));
+    assert!(
+        down.is_some() && down < told.find(&format!("testing {asked}")),
+        "{told}"
+    );
+    assert_eq!(power_cuts(&testbed), std::slice::from_ref(cut));
+
+    // Somebody else can have the other one shut down.
+    testbed.history().clear();
+    options.allow_power_cut = false;
+    let careful = driver.shut_down(powers_off(&testbed));
+    let preview = careful.preview_service(&file, &options).await.unwrap();
+    assert!(!preview.to_string().contains("W_POWER_CUT"), "{preview}");
+    for options in [options, ServiceOptions::new()] {
+        let (told, outcome) = serviced(&testbed, &careful, &file, &options).await;
+        outcome.unwrap();
+        assert!(told.contains(&format!("shutting {cut} down")), "{told}");
+    }
+    check_power(&testbed);
+}

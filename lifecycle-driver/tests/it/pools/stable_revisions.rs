@@ -1,0 +1,107 @@
+//! Machines stay as they are when somebody saves their document or its user data in another way, and when an earlier release has made them.
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use maas_client::{Client, MachineFilter};
+use serde_json::Value;
+
+use crate::support::pools::{held, pools, region};
+
+const TEXT: &str = "#cloud-config\npackages: [jq]\n";
+
+const DOCUMENT: &str = "schema_version: 1\nname: lab\npools:\n  - {name: web, size: 1, image: ubuntu/jammy, user_data: cloud.yaml}\n";
+
+async fn is_as_described(driver: &PoolDriver, file: &PoolsFile, why: &str) {
+    let preview = driver.preview(file).await.unwrap();
+    assert!(
+        preview.feasible && preview.plan.steps.is_empty(),
+        "{why}: {preview}"
+    );
+}
+
+async fn set_revision(client: &Client, revision: &str) {
+    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    for machine in &client.machines().list(&ours).await.unwrap() {
+        let machine = client.machine(&machine.system_id);
+        let notes = BTreeMap::from([("palette-maas.revision".to_owned(), revision.to_owned())]);
+        machine.set_workload_annotations(&notes).await.unwrap();
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn user_data_may_be_saved_by_any_editor() {
+    let (_testbed, driver, client) = region().await;
+    let folder = tempfile::tempdir().unwrap();
+    let (document, data) = (
+        folder.path().join("pools.yaml"),
+        folder.path().join("cloud.yaml"),
+    );
+    fs::write(&document, DOCUMENT).unwrap();
+    fs::write(&data, TEXT).unwrap();
+    let file = PoolsFile::read(&document).unwrap();
+    driver.apply(&file).await.unwrap();
+
+    let wide: Vec<u8> = ["\u{feff}", TEXT]
+        .concat()
+        .encode_utf16()
+        .flat_map(u16::to_le_bytes)
+        .collect();
+    for (saved, how) in [
+        (TEXT.replace('\n', "\r\n").into_bytes(), "CRLF"),
+        (
+            ["\u{feff}", TEXT].concat().into_bytes(),
+            "a byte order mark",
+        ),
+        (TEXT.trim_end().as_bytes().to_vec(), "no last line end"),
+        (wide, "UTF-16"),
+    ] {
+        fs::write(&data, saved).unwrap();
+        is_as_described(&driver, &file, how).await;
+    }
+
+    // What an earlier release has written on the machine for each of these texts.
+    fs::write(&data, TEXT).unwrap();
+    let stored = include_str!("../../../../tests/fixtures/stored-revisions/revisions.json");
+    let stored: Value = serde_json::from_str(stored).unwrap();
+    let pools = stored["pools"].as_array().unwrap().iter();
+    let same = pools.filter(|it| {
+        it["document"]["name"]
+            .as_str()
+            .unwrap()
+            .starts_with("user-data")
+    });
+    let mut count = 0;
+    for stored in same {
+        set_revision(&client, stored["revisions"]["web"][0].as_str().unwrap()).await;
+        is_as_described(&driver, &file, &stored["document"]["name"].to_string()).await;
+        count += 1;
+    }
+    assert_eq!(count, 6);
+
+    fs::write(&data, TEXT.replace("jq", "yq")).unwrap();
+    let preview = driver.preview(&file).await.unwrap();
+    assert_eq!(
+        preview.releases.len(),
+        1,
+        "another meaning replaces it: {preview}"
+    );
+}
+
+/// MAAS knows an Ubuntu release by its number, too, and without its system.
+#[tokio::test(flavor = "multi_thread")]
+async fn the_number_of_a_release_is_its_name() {
+    let (_testbed, driver, client) = region().await;
+    let mut file = pools(2, "a: 1");
+    file.document.pools[0].image = "ubuntu/22.04".to_owned();
+    driver.apply(&file).await.unwrap();
+    let first = held(&client).await;
+    for image in ["22.04", "ubuntu/jammy", "jammy"] {
+        file.document.pools[0].image = image.to_owned();
+        let preview = driver.preview(&file).await.unwrap();
+        assert!(preview.feasible && preview.steps.is_empty(), "{preview}");
+        driver.apply(&file).await.unwrap();
+    }
+    assert_eq!(held(&client).await, first);
+}

@@ -1,0 +1,71 @@
+//! What an earlier release wrote on machines in MAAS is understood: an upgrade of this package replaces nothing.
+
+use std::collections::BTreeMap;
+
+use lifecycle_driver::pools::PoolsFile;
+use maas_client::{CreateTag, UpdateTagNodes};
+use serde::Deserialize;
+use testbed::Testbed;
+
+use crate::support::pools::driver_of;
+
+#[derive(Deserialize)]
+struct Stored {
+    documents: BTreeMap<String, String>,
+    machines: Vec<Noted>,
+}
+
+#[derive(Deserialize)]
+struct Noted {
+    hostname: String,
+    agent_name: String,
+    distro_series: String,
+    tags: Vec<String>,
+    annotations: BTreeMap<String, String>,
+}
+
+const FOLDER: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/../tests/fixtures/machine-pools"
+);
+
+#[tokio::test(flavor = "multi_thread")]
+async fn notes_of_an_earlier_release_are_understood() {
+    let text = std::fs::read_to_string(format!("{FOLDER}/notes.json")).unwrap();
+    let stored: Stored = serde_json::from_str(&text).unwrap();
+    let testbed = Testbed::builder().speed(3000.0).healthy(true);
+    let testbed = testbed.start().await.unwrap();
+    let (driver, client) = driver_of(&testbed);
+    let region = testbed.region();
+    for machine in &stored.machines {
+        let id = region.machine_named(&machine.hostname).unwrap().system_id;
+        region.allocate(&id, "admin", &machine.agent_name).unwrap();
+        region.deploy(&id, &machine.distro_series).unwrap();
+        let notes = machine.annotations.iter();
+        let notes = notes.map(|(key, value)| (&**key, &**value));
+        region.annotate(&id, notes).unwrap();
+        for tag in &machine.tags {
+            let _there_is_one = client.tags().create(tag, &CreateTag::new()).await;
+            let options = UpdateTagNodes::new().add([id.clone()]);
+            client.tags().update_nodes(tag, &options).await.unwrap();
+        }
+    }
+    for machine in &stored.machines {
+        let id = region.machine_named(&machine.hostname).unwrap().system_id;
+        let machine = client.machine(&id);
+        machine.wait_deployed(&Default::default()).await.unwrap();
+    }
+    // A machine that was removed is still to go; nothing else is.
+    let releases = [("lab", vec![]), ("edge", vec!["node15".to_owned()])];
+    for (name, releases) in releases {
+        let text = &stored.documents[name];
+        let file = PoolsFile::parse(text, &format!("{FOLDER}/pools.yaml")).unwrap();
+        let preview = driver.preview(&file).await.unwrap();
+        assert!(preview.feasible, "{preview}");
+        assert_eq!(preview.releases, releases, "{preview}");
+        let nodes = driver.status(name).await.unwrap().nodes;
+        let ours = stored.machines.iter();
+        let ours = ours.filter(|it| it.agent_name.ends_with(name));
+        assert_eq!(nodes.len(), ours.count());
+    }
+}

@@ -1,0 +1,400 @@
+//! Several programs that want the same at once, each stopped anywhere and started again: all end as wanted, and nothing is left over.
+
+use std::future::poll_fn;
+use std::pin::pin;
+use std::task::Poll;
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::{ApplyOptions, ClusterApiDriver, Driver, Operation};
+use maas_client::{Client, EventFilter, MachineFilter};
+use sdk_transport::{Error, ErrorKind};
+use testbed::Testbed;
+use testbed::maas::MachineSummary;
+use tokio::task::JoinSet;
+
+use crate::support::cases::{check_failures, random, side_by_side};
+use crate::support::documents::document;
+use crate::support::fake_management_cluster::Management;
+use crate::support::pools::pools;
+use crate::support::simulated_time::{builder, driver, maas, maas_with_key, watch};
+
+/// A program is stopped so often before it is left alone.
+const STOPS: u32 = 3;
+
+/// What programs ask for.
+#[derive(Clone, Copy, Debug, Hash)]
+enum Task {
+    Create,
+    Change,
+    Delete,
+}
+
+/// What carries it out.
+#[derive(Clone, Copy, Debug)]
+enum BackEnd {
+    Palette,
+    ClusterApi,
+    Machines,
+}
+
+/// The servers that all programs share.
+enum Servers {
+    Region(Box<Testbed>, BackEnd),
+    Management(Box<Management>),
+}
+
+/// One program.
+#[derive(Clone)]
+enum Program {
+    Palette(Driver),
+    ClusterApi(Box<ClusterApiDriver>),
+    Machines(PoolDriver),
+}
+
+const IMAGE: &str = "custom/u-2204-0-k-1335-0";
+
+fn cluster(task: Task) -> ClusterDocument {
+    let (mut cluster, _) = document();
+    cluster.control_plane.size = 1;
+    if let Task::Change = task {
+        cluster.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
+        cluster.kubernetes_version = None;
+        cluster.workers[0].size = 3;
+    }
+    cluster
+}
+
+fn through_cluster_api(task: Task) -> ClusterDocument {
+    let mut cluster = cluster(Task::Create);
+    cluster.managed_by = ManagedBy::ClusterApi;
+    cluster.image = Some(IMAGE.into());
+    cluster.kubernetes_version = "1.33.5".parse().ok();
+    cluster.control_plane.machines.availability_zones.clear();
+    if let Task::Change = task {
+        cluster.control_plane.machines.min_cpu += 1;
+        cluster.workers[0].machines.min_cpu -= 1;
+        cluster.workers[0].size = 3;
+    }
+    cluster
+}
+
+fn machines(task: Task) -> PoolsFile {
+    match task {
+        Task::Change => pools(4, "a: 2"),
+        _ => pools(3, "a: 1"),
+    }
+}
+
+/// Runs an operation until it ends. After so many steps it is dropped, as with a program that is killed: nothing is given back then.
+async fn run<T>(operation: Operation<T>, steps: u64) -> Option<Result<(), Error>> {
+    let (mut running, mut left) = (pin!(operation.finish()), steps);
+    poll_fn(|context| {
+        if left == 0 {
+            return Poll::Ready(None);
+        }
+        left -= 1;
+        running
+            .as_mut()
+            .poll(context)
+            .map(|ended| Some(ended.map(drop)))
+    })
+    .await
+}
+
+impl Servers {
+    async fn start(back_end: BackEnd, seed: u64) -> Self {
+        match back_end {
+            BackEnd::ClusterApi => Self::Management(Box::new(Management::start(IMAGE).await)),
+            other => {
+                let testbed = builder().seed(seed).start().await.unwrap();
+                Self::Region(Box::new(testbed), other)
+            }
+        }
+    }
+
+    fn testbed(&self) -> &Testbed {
+        match self {
+            Self::Region(testbed, _) => testbed,
+            Self::Management(management) => &management.testbed,
+        }
+    }
+
+    fn program(&self) -> Program {
+        match self {
+            Self::Management(management) => {
+                Program::ClusterApi(Box::new(management.driver.clone()))
+            }
+            Self::Region(testbed, BackEnd::Palette) => Program::Palette(driver(testbed)),
+            Self::Region(testbed, _) => {
+                Program::Machines(PoolDriver::new(maas(testbed)).watch(watch()))
+            }
+        }
+    }
+
+    fn nothing_is_left(&self) -> Result<(), String> {
+        let left = match self {
+            Self::Region(testbed, _) => format!("{:?}", testbed.leftovers()),
+            // Templates and addons stay; `delete` names them.
+            Self::Management(management) => {
+                let objects = management.objects.lock().unwrap();
+                let kinds = objects.all.keys().map(|(kind, _)| kind);
+                let stays = |kind: &&String| ["Cluster", "Machine"].contains(&&***kind);
+                format!("{:?}", kinds.filter(stays).collect::<Vec<_>>())
+            }
+        };
+        match &*left {
+            "[]" => Ok(()),
+            left => Err(format!("left over: {left}")),
+        }
+    }
+}
+
+impl Program {
+    async fn begin(&self, task: Task, steps: u64) -> Option<Result<(), Error>> {
+        let approved = ApplyOptions::new().approve_repave(true);
+        match (self, task) {
+            (Self::Palette(driver), Task::Delete) => run(driver.delete("edge-lab"), steps).await,
+            (Self::Palette(driver), _) => run(driver.apply(&cluster(task), &approved), steps).await,
+            (Self::ClusterApi(driver), Task::Delete) => run(driver.delete("edge-lab"), steps).await,
+            (Self::ClusterApi(driver), _) => {
+                let cluster = through_cluster_api(task);
+                run(driver.apply(&cluster, &approved), steps).await
+            }
+            (Self::Machines(driver), Task::Delete) => run(driver.delete("lab"), steps).await,
+            (Self::Machines(driver), _) => run(driver.apply(&machines(task)), steps).await,
+        }
+    }
+
+    /// The preview, if it says that something is left to do.
+    async fn left(&self, task: Task) -> Result<Option<String>, Error> {
+        let preview = match self {
+            Self::Palette(driver) => driver.preview(&cluster(task)).await?,
+            Self::ClusterApi(driver) => driver.preview(&through_cluster_api(task)).await?,
+            Self::Machines(driver) => {
+                let preview = driver.preview(&machines(task)).await?;
+                return Ok((!preview.steps.is_empty()).then(|| preview.to_string()));
+            }
+        };
+        let is_done = preview.changes.is_empty() && preview.replaces.is_empty();
+        Ok((!is_done || preview.is_new).then(|| preview.to_string()))
+    }
+}
+
+/// One program: stopped a few times, and started again each time.
+async fn insist(program: Program, task: Task, seed: u64) -> Result<(), String> {
+    for stop in 0..STOPS {
+        // Often early, now and then late.
+        let most = 1_u64 << (4 + random((seed, stop)) % 9);
+        let steps = random((seed, stop, "steps")) % most;
+        match program.begin(task, steps).await {
+            None => {}
+            Some(ended) => return outcome(task, ended),
+        }
+    }
+    let ended = program.begin(task, u64::MAX).await;
+    outcome(task, ended.expect("it was not stopped"))
+}
+
+/// Whoever comes late to a deletion finds nothing: that is as wanted.
+fn outcome(task: Task, ended: Result<(), Error>) -> Result<(), String> {
+    match (task, ended) {
+        (Task::Delete, Err(error)) if error.kind() == ErrorKind::NotFound => Ok(()),
+        (_, ended) => ended.map_err(|error| error.to_string()),
+    }
+}
+
+/// All programs want the same at once.
+async fn all_want(servers: &Servers, task: Task, seed: u64) -> Result<(), String> {
+    let mut programs = JoinSet::new();
+    for number in 0..2 + seed % 4 {
+        programs.spawn(insist(servers.program(), task, random((seed, number))));
+    }
+    let ended = programs.join_all().await.into_iter();
+    let mut errors: Vec<String> = ended.filter_map(Result::err).collect();
+    errors.dedup();
+    match errors.is_empty() {
+        true => Ok(()),
+        false => Err(format!("{task:?}: {}", errors.join("; "))),
+    }
+}
+
+/// A whole life: each task wanted by all programs.
+async fn life(servers: Servers, seed: u64) -> Result<(), String> {
+    let watcher = servers.program();
+    for task in [Task::Create, Task::Change] {
+        all_want(&servers, task, random((seed, task))).await?;
+        let left = watcher.left(task).await;
+        if let Some(left) = left.map_err(|error| error.to_string())? {
+            return Err(format!("{task:?}: something is left: {left}"));
+        }
+    }
+    all_want(&servers, Task::Delete, seed).await?;
+    servers.nothing_is_left()
+}
+
+/// One program deletes while another one still applies. Whoever deletes has the last word.
+async fn deleted_meanwhile(back_end: BackEnd, seed: u64) -> Result<(), String> {
+    let servers = Servers::start(back_end, seed).await;
+    let (one, other) = (servers.program(), servers.program());
+    one.begin(Task::Create, u64::MAX).await;
+    let deleting = async {
+        // The other one is at work meanwhile.
+        for _ in 0..random(seed) % 8 {
+            drop(other.left(Task::Change).await);
+        }
+        other.begin(Task::Delete, u64::MAX).await
+    };
+    let (applied, deleted) = tokio::join!(one.begin(Task::Change, u64::MAX), deleting);
+    outcome(Task::Delete, deleted.unwrap()).map_err(|error| format!("delete: {error}"))?;
+    if let Err(error) = applied.unwrap()
+        && !matches!(
+            error.kind(),
+            ErrorKind::StateConflict
+                | ErrorKind::NotFound
+                | ErrorKind::FailedState
+                | ErrorKind::Refused
+        )
+    {
+        return Err(format!("apply: {error}"));
+    }
+    servers.nothing_is_left()
+}
+
+/// A second MAAS user applies, scales and deletes machine pools that are also named `lab`. Any step may be interrupted or fail.
+async fn act_as_other_user(testbed: &Testbed, seed: u64) {
+    let user = PoolDriver::new(maas_with_key(testbed, testbed.maas_user_api_key())).watch(watch());
+    let mut file = pools(2, "a: 3");
+    let pool = &mut file.document.pools[0];
+    (pool.min_size, pool.max_size) = (Some(1), Some(3));
+    for step in 0..4 {
+        let random = random((seed, step));
+        let steps = match random % 3 {
+            0 => random % 500,
+            _ => u64::MAX,
+        };
+        match (step + seed) % 4 {
+            1 => drop(
+                user.scale("lab", None, 1 + u32::from(random.is_multiple_of(2)) * 2)
+                    .await,
+            ),
+            3 => drop(run(user.delete("lab"), steps).await),
+            _ => drop(run(user.apply(&file), steps).await),
+        }
+    }
+    user.apply(&file).await.unwrap();
+}
+
+/// Fails if MAAS has an event of the administrator for a machine that `user1` owned at that time.
+async fn check_admin_left_user_alone(maas: &Client) -> Result<(), String> {
+    let filter = EventFilter::new().level("DEBUG").limit(1000);
+    for machine in maas.machines().list(&MachineFilter::new()).await.unwrap() {
+        let filter = filter.clone().system_id([machine.system_id]);
+        let events = maas.events().query(&filter).await.unwrap().events;
+        let mut is_users = false;
+        for event in events.into_iter().rev() {
+            if event.kind == "User acquiring node" {
+                is_users = event.username == "user1";
+            } else if is_users && event.username == "admin" {
+                return Err(format!("{}: {}", event.hostname, event.kind));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The administrator's controllers change, keep and delete their pools while a second user works on pools of the same name.
+async fn life_beside_other_user(seed: u64) -> Result<(), String> {
+    let servers = Servers::start(BackEnd::Machines, seed).await;
+    let (testbed, region) = (servers.testbed(), servers.testbed().region());
+    let members_of = |owner: &str| {
+        let mut machines = region.machines_that(|_, it| it.contains_key("palette-maas.node"));
+        machines.retain(|machine| machine.owner.as_deref() == Some(owner));
+        let state = |it: MachineSummary| (it.hostname, it.status, it.starts);
+        machines.into_iter().map(state).collect::<Vec<_>>()
+    };
+    all_want(&servers, Task::Create, seed).await?;
+    let (changed, ()) = tokio::join!(
+        all_want(&servers, Task::Change, seed),
+        act_as_other_user(testbed, seed)
+    );
+    changed?;
+    let own = members_of("admin");
+    let keep = PoolDriver::new(maas(testbed)).watch(watch());
+    tokio::select! {
+        ended = keep.keep(machines(Task::Change)).finish() => return Err(format!("watch: {ended:?}")),
+        () = act_as_other_user(testbed, seed + 1) => {}
+    }
+    let theirs = members_of("user1");
+    all_want(&servers, Task::Change, seed + 1).await?;
+    if own.len() != 4 || members_of("admin") != own {
+        return Err(format!("{own:?} became {:?}", members_of("admin")));
+    }
+    keep.delete("lab")
+        .await
+        .map_err(|error| error.to_string())?;
+    if theirs.is_empty() || members_of("user1") != theirs || !members_of("admin").is_empty() {
+        return Err(format!("{theirs:?} became {:?}", members_of("user1")));
+    }
+    check_admin_left_user_alone(&maas(testbed)).await
+}
+
+fn seeds() -> u64 {
+    match std::env::var_os("PROVE") {
+        Some(_) => 50,
+        None => 3,
+    }
+}
+
+#[test]
+fn second_maas_user_neither_loses_machines_nor_causes_losses() {
+    let seeds: Vec<u64> = (0..seeds()).collect();
+    let outcomes = side_by_side(&seeds, async |(): &mut (), seed| {
+        (format!("seed {seed}"), life_beside_other_user(*seed).await)
+    });
+    check_failures(outcomes, &[]);
+}
+
+#[test]
+fn lifecycle_works_on_maas_without_vm_hosts() {
+    let back_ends = [BackEnd::Palette, BackEnd::ClusterApi, BackEnd::Machines];
+    let outcomes = side_by_side(&back_ends, async |(): &mut (), back_end| {
+        let servers = Servers::start(*back_end, 0).await;
+        servers.testbed().region().upgrade_to_maas_4();
+        (format!("{back_end:?}"), life(servers, 0).await)
+    });
+    check_failures(outcomes, &[]);
+}
+
+#[test]
+fn all_end_as_wanted_and_nothing_is_left_over() {
+    let seeds = seeds();
+    let mut cases = Vec::new();
+    for seed in 0..seeds {
+        for back_end in [BackEnd::Palette, BackEnd::ClusterApi, BackEnd::Machines] {
+            cases.extend([(back_end, seed, false), (back_end, seed, true)]);
+        }
+    }
+    // With these both programs begin at one moment.
+    cases.extend(
+        [6, 12]
+            .into_iter()
+            .filter(|seed| *seed >= seeds)
+            .map(|seed| (BackEnd::Machines, seed, true)),
+    );
+    let outcomes = side_by_side(
+        &cases,
+        async |(): &mut (), (back_end, seed, is_deletion)| match is_deletion {
+            true => {
+                let outcome = deleted_meanwhile(*back_end, *seed).await;
+                (format!("{back_end:?}, deletion {seed}"), outcome)
+            }
+            false => (
+                format!("{back_end:?}, life {seed}"),
+                life(Servers::start(*back_end, *seed).await, *seed).await,
+            ),
+        },
+    );
+    check_failures(outcomes, &[]);
+}

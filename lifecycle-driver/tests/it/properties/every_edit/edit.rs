@@ -1,0 +1,173 @@
+//! An edit of a document: which field changes, and how.
+
+use std::fmt::Debug;
+
+use serde_json::{Value, json};
+
+use crate::support::cases::random;
+
+/// What is expected of an edit, beside what holds for all.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Expected {
+    /// What the table of fields says of the field.
+    ByTable,
+    /// There is a reason to refuse this edit.
+    Refused,
+    /// It means what is there already.
+    Nothing,
+}
+
+/// What is there before an edit.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Before {
+    /// What the first document says, other than the usual one.
+    pub(crate) created: Value,
+    /// What was changed then, if anything.
+    pub(crate) changed: Option<Value>,
+}
+
+/// One edit of a document that is carried out already.
+#[derive(Clone, Debug)]
+pub(crate) struct Edit {
+    /// As in the table of fields.
+    pub(crate) field: &'static str,
+    /// In which way the field changes.
+    pub(crate) way: String,
+    pub(crate) before: Before,
+    /// New values by their JSON pointers. `null` takes an item out of a list.
+    pub(crate) change: Value,
+    pub(crate) expected: Expected,
+}
+
+impl Edit {
+    /// The same edit of what was created like this.
+    pub(crate) fn of(mut self, created: Value) -> Self {
+        self.before.created = created;
+        self
+    }
+
+    /// The same edit of what was changed like this.
+    pub(crate) fn after(mut self, changed: Value) -> Self {
+        self.before.changed = Some(changed);
+        self
+    }
+
+    pub(crate) fn refused(mut self) -> Self {
+        self.expected = Expected::Refused;
+        self
+    }
+
+    pub(crate) fn nothing(mut self) -> Self {
+        self.expected = Expected::Nothing;
+        self
+    }
+
+    /// Whether two fields change at once.
+    pub(crate) fn is_pair(&self) -> bool {
+        self.way.contains(", /")
+    }
+
+    /// Whether only Palette has what it is about, or refuses what Cluster API waits for.
+    pub(crate) fn is_of_palette(&self) -> bool {
+        let places = [
+            "/cluster_profile",
+            "/features",
+            "/workers/*/min_size",
+            "/control_plane/size",
+            "/control_plane/on_vm_hosts",
+            "/workers/*/on_vm_hosts",
+        ];
+        places.iter().any(|place| self.field.starts_with(place))
+    }
+
+    pub(crate) fn name(&self) -> String {
+        format!("{} {}", self.field, self.way)
+    }
+}
+
+pub(crate) fn edit(field: &'static str, way: &str, change: Value) -> Edit {
+    Edit {
+        field,
+        way: way.to_owned(),
+        before: Before {
+            created: json!({}),
+            changed: None,
+        },
+        change,
+        expected: Expected::ByTable,
+    }
+}
+
+/// Changes a document at these JSON pointers.
+pub(crate) fn change(document: &mut Value, changes: &Value) {
+    for (pointer, value) in changes.as_object().unwrap() {
+        let (parent, name) = pointer.rsplit_once('/').unwrap();
+        match document.pointer_mut(parent).expect(pointer) {
+            Value::Array(items) => {
+                let place = name.parse().unwrap();
+                if value.is_null() {
+                    items.remove(place);
+                } else if place == items.len() {
+                    items.push(value.clone());
+                } else {
+                    items[place] = value.clone();
+                }
+            }
+            parent => parent[name] = value.clone(),
+        }
+    }
+}
+
+/// The field itself gets another value; in a list, that of the first item.
+pub(crate) fn set(field: &'static str, way: &str, value: Value) -> Edit {
+    edit(field, way, one(field, value))
+}
+
+/// One value at the place of a field.
+pub(crate) fn one(field: &str, value: Value) -> Value {
+    let place = field.replace('*', "0");
+    Value::Object([(place, value)].into_iter().collect())
+}
+
+/// An error that says what differs.
+pub(crate) fn is<T: PartialEq + Debug + ?Sized>(
+    what: &str,
+    now: &T,
+    expected: &T,
+) -> Result<(), String> {
+    match now == expected {
+        true => Ok(()),
+        false => Err(format!("{what}: {now:?}, not {expected:?}")),
+    }
+}
+
+/// Edits of two fields at once: so many of those that could be made, always the same ones.
+pub(crate) fn pairs(edits: &[Edit], count: usize) -> Vec<Edit> {
+    let is_apart = |one: &Edit, other: &Edit| {
+        let places = |edit: &Edit| -> Vec<String> {
+            let changes = edit.change.as_object().unwrap();
+            changes.keys().cloned().collect()
+        };
+        let others = places(other);
+        let mut all = places(one).into_iter();
+        all.all(|place| {
+            let meets = |it: &String| it.starts_with(&place) || place.starts_with(it);
+            !others.iter().any(meets)
+        })
+    };
+    let mut pairs = Vec::new();
+    for (number, one) in edits.iter().enumerate() {
+        let others = edits[number + 1..].iter();
+        let fitting = others.filter(|other| one.before == other.before && is_apart(one, other));
+        pairs.extend(fitting.map(|other| (one, other)));
+    }
+    pairs.sort_by_key(|(one, other)| random((one.name(), other.name())));
+    let pairs = pairs.into_iter().take(count).map(|(one, other)| {
+        let mut both = one.clone();
+        both.way = format!("{}, {}", one.way, other.name());
+        let more = other.change.as_object().unwrap().clone();
+        both.change.as_object_mut().unwrap().extend(more);
+        both
+    });
+    pairs.collect()
+}

@@ -1,0 +1,224 @@
+//! Edits of machine pools that the engine carries out on MAAS alone.
+
+use std::collections::BTreeSet;
+use std::net::TcpListener;
+
+use lifecycle_core::spec::{POOLS_FIELDS, Replaces};
+use lifecycle_driver::pools::{PoolDriver, PoolsFile, PoolsPreview};
+use maas_client::UpdateSubnet;
+use sdk_transport::ErrorKind;
+use serde_json::Value;
+use tempfile::TempDir;
+use testbed::Testbed;
+use testbed::maas::MachineChange;
+use tokio::sync::broadcast::Receiver;
+
+use super::edit::{Before, Edit, Expected, change, is};
+use super::pools_edits::{A_PORT, whole};
+use crate::support::fake_kubernetes::Kubernetes;
+use crate::support::requests::changes;
+use crate::support::simulated_time::{builder, maas, watch};
+
+/// Pools whose machines are as their document says.
+pub(crate) struct Running {
+    testbed: Testbed,
+    driver: PoolDriver,
+    document: Value,
+    before: Before,
+    folder: TempDir,
+    machines: Receiver<MachineChange>,
+    _kubernetes: Kubernetes,
+}
+
+impl Running {
+    async fn start(before: &Before) -> Self {
+        let testbed = builder().start().await.unwrap();
+        let client = maas(&testbed);
+        // The addresses of simulated machines belong to nobody; these are this machine's own.
+        for (number, subnet) in client.subnets().list().await.unwrap().iter().enumerate() {
+            let own = UpdateSubnet::new()
+                .cidr(format!("127.78.{number}.0/24"))
+                .gateway_ip(format!("127.78.{number}.1"));
+            client.subnets().update(subnet.id, &own).await.unwrap();
+        }
+        let folder = tempfile::tempdir().unwrap();
+        let kubernetes = Kubernetes::start().await;
+        kubernetes.follow(&testbed);
+        kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
+        let mut document = whole();
+        change(&mut document, &before.created);
+        let running = Self {
+            driver: PoolDriver::new(client).watch(watch()),
+            document,
+            before: before.clone(),
+            folder,
+            machines: testbed.region().subscribe(),
+            _kubernetes: kubernetes,
+            testbed,
+        };
+        let file = running.file(&running.document);
+        running.driver.apply(&file).await.unwrap();
+        running.testbed.history().clear();
+        running
+    }
+
+    /// Those that an earlier edit has left as they were, or new ones.
+    pub(crate) async fn with(before: &Before, left: &mut Option<Self>) -> Self {
+        match left.take() {
+            Some(left) if left.before == *before && changes(&left.testbed).is_empty() => left,
+            _ => Self::start(before).await,
+        }
+    }
+
+    fn file(&self, document: &Value) -> PoolsFile {
+        let path = self.folder.path().join("pools.yaml");
+        PoolsFile::parse(&document.to_string(), path.to_str().unwrap()).unwrap()
+    }
+
+    /// The machines that were installed and are no longer, since it was asked last.
+    fn given_back(&mut self) -> BTreeSet<String> {
+        let mut given_back = BTreeSet::new();
+        while let Ok(change) = self.machines.try_recv() {
+            if change.from == "Deployed" {
+                let machine = self.testbed.region().machine(&change.system_id);
+                given_back.insert(machine.unwrap().hostname);
+            }
+        }
+        given_back
+    }
+
+    /// Edits the pools; the error says what is not as announced.
+    pub(crate) async fn judge(&mut self, edit: &Edit) -> Result<(), String> {
+        let (mut document, mut listeners) = (self.document.clone(), Vec::new());
+        change(&mut document, &edit.change);
+        let status = self.driver.status("lab").await.unwrap();
+        if document.pointer("/pools/0/ready/port") == Some(&A_PORT.into()) {
+            let free = TcpListener::bind("127.0.0.1:0").unwrap();
+            let port = free.local_addr().unwrap().port();
+            let addresses = status.nodes.iter().flat_map(|node| &node.addresses);
+            let addresses: BTreeSet<&String> = addresses.collect();
+            let addresses = addresses.into_iter();
+            listeners.extend(addresses.map(|it| TcpListener::bind((&**it, port)).unwrap()));
+            document["pools"][0]["ready"]["port"] = port.into();
+        }
+        if let Err(error) = PoolsFile::parse(&document.to_string(), "pools.yaml") {
+            let names_it = error
+                .to_string()
+                .contains(edit.field.rsplit('/').next().unwrap());
+            let is_right = edit.expected == Expected::Refused && names_it;
+            return is_right.then_some(()).ok_or_else(|| error.to_string());
+        }
+        let file = self.file(&document);
+        let preview = self.driver.preview(&file).await;
+        let preview = match preview {
+            // A file that the document names is read before anything else.
+            Err(error) if error.kind() == ErrorKind::InvalidInput => {
+                let applied = self.driver.apply(&file).await.map_err(|it| it.kind());
+                let refusal = applied.map(drop);
+                return is("without the file", &refusal, &Err(ErrorKind::InvalidInput));
+            }
+            preview => preview.map_err(|error| format!("no preview: {error}"))?,
+        };
+        let is_feasible = edit.expected != Expected::Refused;
+        if preview.feasible != is_feasible {
+            return Err(format!("the preview says: {preview}"));
+        }
+        self.given_back();
+        let applied = self.driver.apply(&file).await;
+        let given_back = self.given_back();
+        if !preview.feasible {
+            let Err(refusal) = applied else {
+                return Err(format!(
+                    "is carried out although the preview says: {preview}"
+                ));
+            };
+            let blocker = &preview.blockers[0];
+            if !refusal.to_string().contains(&blocker.message) {
+                return Err(format!("refused with {refusal}, announced with {blocker}"));
+            }
+            return is("requests before the refusal", &*changes(&self.testbed), &[]);
+        }
+        applied.map_err(|error| format!("fails: {error}"))?;
+        let announced: BTreeSet<String> = preview.releases.iter().cloned().collect();
+        is("machines that went", &given_back, &announced)?;
+        self.as_expected(edit, &document, &preview)?;
+
+        let sent = changes(&self.testbed);
+        let again = self.driver.preview(&file).await;
+        let again = again.map_err(|error| format!("afterwards, no preview: {error}"))?;
+        if !again.feasible || !again.steps.is_empty() || !again.releases.is_empty() {
+            return Err(format!("afterwards, something is left: {again}"));
+        }
+        let applied = self.driver.apply(&file).await;
+        applied.map_err(|error| format!("afterwards: {error}"))?;
+        is(
+            "requests afterwards",
+            &changes(&self.testbed)[sent.len()..],
+            &[],
+        )?;
+        drop(listeners);
+        self.described_as_it_is(&document).await
+    }
+
+    /// The document that `describe` gives replaces no machine, once it has the user data that MAAS does not tell.
+    async fn described_as_it_is(&self, document: &Value) -> Result<(), String> {
+        let described = self
+            .driver
+            .describe(document["name"].as_str().unwrap())
+            .await;
+        // Pools are known by their machines.
+        if document["pools"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|pool| pool["size"] == 0)
+        {
+            let described = described.map(drop).map_err(|error| error.kind());
+            return is(
+                "the description of nothing",
+                &described,
+                &Err(ErrorKind::NotFound),
+            );
+        }
+        let described = described.map_err(|error| error.to_string())?;
+        let mut described = serde_json::to_value(described).unwrap();
+        for pool in described["pools"].as_array_mut().unwrap() {
+            let mut pools = document["pools"].as_array().unwrap().iter();
+            let first = pools.find(|first| first["name"] == pool["name"]).unwrap();
+            pool["user_data"] = first["user_data"].clone();
+        }
+        let preview = self.driver.preview(&self.file(&described)).await;
+        let preview = preview.map_err(|error| format!("as described: {error}"))?;
+        is("machines that go as described", &*preview.releases, &[])
+    }
+
+    /// Machines are replaced where the table of fields says so, and otherwise only surplus ones go.
+    fn as_expected(
+        &self,
+        edit: &Edit,
+        document: &Value,
+        preview: &PoolsPreview,
+    ) -> Result<(), String> {
+        let size = |document: &Value| -> u64 {
+            let pools = document["pools"].as_array().unwrap().iter();
+            let bound = |pool: &Value, name: &str| pool[name].as_u64();
+            let sizes = pools.map(|pool| {
+                let least = bound(pool, "min_size").unwrap_or(0);
+                let most = bound(pool, "max_size").unwrap_or(u64::MAX);
+                pool["size"].as_u64().unwrap().clamp(least, most)
+            });
+            sizes.sum()
+        };
+        let surplus = size(&self.document).saturating_sub(size(document));
+        let row = POOLS_FIELDS.iter().find(|(field, _)| *field == edit.field);
+        let replaces = row.unwrap().1 != Replaces::Nothing && edit.expected == Expected::ByTable;
+        let is_new = edit.way == "new pool";
+        let is_right = match replaces && !is_new {
+            true => !preview.releases.is_empty(),
+            false => preview.releases.len() as u64 == surplus,
+        };
+        is_right
+            .then_some(())
+            .ok_or_else(|| format!("not by the table of fields: {preview}"))
+    }
+}

@@ -1,0 +1,127 @@
+//! Every field of a document, edited in every way on something that runs: what `preview` announces is what `apply` does, through every back end.
+//!
+//! A field that is added to the tables of fields without an edit here is named by a test. Usually one edit of each field is made, and a few at once; with
+//! `PROVE=1` in the environment all of them and 200 pairs, and with `EDIT=/ssh_keys` those whose name contains that.
+
+mod cluster_api;
+mod cluster_edits;
+mod edit;
+mod judge;
+mod machine_pools;
+mod palette;
+mod pools_edits;
+
+use std::collections::BTreeSet;
+
+use edit::Edit;
+use lifecycle_core::spec::{CLUSTER_FIELDS, POOLS_FIELDS};
+
+use crate::support::cases::{check_failures, side_by_side};
+use crate::support::documents::EXAMPLE;
+
+/// What is otherwise today, and what happens. Whoever mends one takes it off.
+const FAILS_THROUGH_PALETTE: &[(&str, &str)] = &[];
+
+/// The same through Cluster API.
+const FAILS_THROUGH_CLUSTER_API: &[(&str, &str)] = &[];
+
+/// The same for machine pools.
+const FAILS_ON_MACHINES: &[(&str, &str)] = &[];
+
+#[test]
+fn every_field_has_an_edit() {
+    let cluster = CLUSTER_FIELDS.iter().map(|field| field.path);
+    let pools = POOLS_FIELDS.iter().map(|(field, _)| *field);
+    check_edits(cluster, &cluster_edits::all());
+    check_edits(pools, &pools_edits::all());
+}
+
+#[test]
+fn every_field_is_explained_in_its_example() {
+    let cluster = CLUSTER_FIELDS.iter().map(|field| (field.path, EXAMPLE));
+    let example = include_str!("../../../../../examples/pools.yaml");
+    let pools = POOLS_FIELDS.iter().map(|(field, _)| (*field, example));
+    let schema = include_str!("../../../../../lifecycle-core/schemas/gateway-document.json");
+    let gateway = crate::support::documents::fields_of(schema);
+    let example = include_str!("../../../../../examples/gateway.yaml");
+    let gateway = gateway.iter().map(|field| (field.as_str(), example));
+    let is_explained = |(field, example): &(&str, &str)| {
+        let name = field.rsplit('/').next().unwrap();
+        let mut words = example.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+        words.any(|word| word == name)
+    };
+    let mut fields: Vec<(&str, &str)> = cluster.chain(pools).collect();
+    fields.extend(gateway);
+    let missing = fields.into_iter().filter(|it| !is_explained(it));
+    let missing: Vec<&str> = missing.map(|(field, _)| field).collect();
+    assert!(missing.is_empty(), "examples/ lacks {missing:?}");
+}
+
+fn check_edits(fields: impl Iterator<Item = &'static str>, edits: &[Edit]) {
+    let edited: BTreeSet<&str> = edits.iter().map(|edit| edit.field).collect();
+    let names: BTreeSet<String> = edits.iter().map(Edit::name).collect();
+    assert_eq!(names.len(), edits.len(), "two edits have one name");
+    // It has one value.
+    let fields = fields.filter(|field| *field != "/schema_version");
+    let missing: Vec<&str> = fields.filter(|field| !edited.contains(field)).collect();
+    assert!(missing.is_empty(), "add edits of {missing:?}");
+}
+
+/// Edits that are always made, beside the first one of each field: once each of them did something else than was announced.
+const ALWAYS: [&str; 7] = [
+    "/workers/*/labels with one without a value",
+    "/pools/*/keep_disks without such a disk, with another image",
+    "/workers/*/min_size larger",
+    "/control_plane/size 3 to 1",
+    "/update_order with a newer profile, a key and other machines",
+    "/workers/*/skip_update taken back after a newer profile",
+    "/workers/*/remove_first with a smaller size",
+];
+
+/// What the environment names, or the first edit of each field; with `PROVE` all.
+fn chosen(mut edits: Vec<Edit>) -> Vec<Edit> {
+    if let Ok(wanted) = std::env::var("EDIT") {
+        edits.retain(|edit| edit.name().contains(&wanted));
+    } else if std::env::var_os("PROVE").is_none() {
+        let mut fields = BTreeSet::new();
+        edits.retain(|edit| {
+            fields.insert(edit.field) || edit.is_pair() || ALWAYS.contains(&&*edit.name())
+        });
+    }
+    edits
+}
+
+macro_rules! judged {
+    ($back_end:ident, $edits:expr) => {
+        side_by_side(
+            &chosen($edits),
+            async |left: &mut Option<$back_end::Running>, edit| {
+                let mut running = $back_end::Running::with(&edit.before, left).await;
+                let outcome = running.judge(edit).await;
+                *left = Some(running);
+                (edit.name(), outcome)
+            },
+        )
+    };
+}
+
+#[test]
+fn palette_does_what_the_preview_announces() {
+    let is_thorough = std::env::var_os("PROVE").is_some();
+    let mut edits = cluster_edits::all();
+    edits.extend(cluster_edits::pairs(if is_thorough { 200 } else { 4 }));
+    let outcomes = judged!(palette, edits);
+    check_failures(outcomes, FAILS_THROUGH_PALETTE);
+}
+
+#[test]
+fn cluster_api_does_what_the_preview_announces() {
+    let outcomes = judged!(cluster_api, cluster_edits::all());
+    check_failures(outcomes, FAILS_THROUGH_CLUSTER_API);
+}
+
+#[test]
+fn machine_pools_do_what_the_preview_announces() {
+    let outcomes = judged!(machine_pools, pools_edits::all());
+    check_failures(outcomes, FAILS_ON_MACHINES);
+}

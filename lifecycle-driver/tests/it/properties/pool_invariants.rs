@@ -1,0 +1,235 @@
+//! What always holds of machine pools, however often a program is stopped and whatever fails.
+//!
+//! The region's own changes are checked by code that knows nothing of the engine. A few seeds by default; `PROVE=1` takes a hundred.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use lifecycle_core::MachineSet;
+use lifecycle_driver::NodeSeen;
+use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use sdk_transport::Error;
+use testbed::maas::MachineChange;
+use testbed::{Fault, FaultKind, SimClock, Testbed};
+use tokio::sync::broadcast::Receiver;
+use tokio::task::JoinSet;
+
+use crate::support::pools::{driver_of, held, pools, region};
+
+const SIZE: u32 = 4;
+const PARALLEL: u32 = 2;
+
+/// Each server is installed anew itself, two at a time, and one disk is kept.
+fn storage(text: &str) -> PoolsFile {
+    let mut file = pools(SIZE, text);
+    let pool = &mut file.document.pools[0];
+    pool.max_parallel = PARALLEL;
+    pool.same_machine = true;
+    pool.keep_disks = vec!["sdb".to_owned()];
+    file
+}
+
+/// Follows every machine whose status changes.
+struct Witness {
+    changes: Receiver<MachineChange>,
+    status: BTreeMap<String, &'static str>,
+    /// All were deployed once: from then on a promise holds.
+    is_complete: bool,
+}
+
+impl Witness {
+    fn of(testbed: &Testbed) -> Self {
+        Self {
+            changes: testbed.region().subscribe(),
+            status: BTreeMap::new(),
+            is_complete: false,
+        }
+    }
+
+    /// Goes through what has happened since the last time.
+    fn check(&mut self) -> Vec<MachineChange> {
+        let mut all = Vec::new();
+        while let Ok(change) = self.changes.try_recv() {
+            self.status.insert(change.system_id.clone(), change.to);
+            all.push(change);
+            let count = |status: &str| {
+                let those = self.status.values().filter(|it| **it == status);
+                u32::try_from(those.count()).unwrap()
+            };
+            let (deployed, deploying) = (count("Deployed"), count("Deploying"));
+            self.is_complete |= deployed == SIZE;
+            if self.is_complete {
+                assert!(deployed >= SIZE - PARALLEL, "{:?}", self.status);
+                assert!(deploying <= PARALLEL, "{:?}", self.status);
+            }
+        }
+        all
+    }
+}
+
+/// Disks that are to be kept hold what was on them.
+async fn check_disks(testbed: &Testbed, machines: &BTreeSet<String>) {
+    for machine in machines {
+        let disks = testbed.region().disks(machine).unwrap();
+        let kept = disks.iter().find(|disk| disk.name == "sdb").unwrap();
+        assert!(kept.survived, "{machine}: {disks:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_program_that_is_stopped_anywhere_keeps_every_promise() {
+    let (testbed, driver, client) = region().await;
+    // A load balancer: it must never serve a machine that is being installed.
+    let balanced = Arc::new(Mutex::new(BTreeSet::new()));
+    let (joins, leaves) = (balanced.clone(), balanced.clone());
+    let driver = driver
+        .after_deploy(move |machine: NodeSeen| {
+            joins.lock().unwrap().insert(machine.uid);
+            async { Ok(()) }
+        })
+        .before_release(move |machine: NodeSeen| {
+            leaves.lock().unwrap().remove(&machine.uid);
+            async { Ok(()) }
+        });
+    let mut witness = Witness::of(&testbed);
+    driver.apply(&storage("a: 1")).await.unwrap();
+    let first = held(&client).await;
+    for machine in &first {
+        testbed.region().fill_disks(machine).unwrap();
+    }
+    let mut names = first.iter();
+    let (removed, alone) = (names.next().unwrap(), names.next().unwrap());
+    driver.remove("lab", removed).await.unwrap();
+    let alone = MachineSet::Machine(alone.clone());
+    driver.begin_maintenance(&alone).await.unwrap();
+
+    let mut runs = 0;
+    for text in ["a: 2", "a: 3"] {
+        // Each run ends one event later than the one before, and begins from nothing.
+        for events in 1.. {
+            runs += 1;
+            let mut operation = driver.apply(&storage(text));
+            let mut seen = 0;
+            while seen < events && operation.next().await.is_some() {
+                seen += 1;
+                for change in witness.check() {
+                    let is_served = balanced.lock().unwrap().contains(&change.system_id);
+                    assert!(!is_served || change.from != "Deployed", "{change:?}");
+                }
+            }
+            if seen < events {
+                operation.finish().await.unwrap();
+                break;
+            }
+        }
+        driver.end_maintenance(&alone).await.unwrap();
+    }
+    assert!(runs > 20, "{runs}");
+    let last = held(&client).await;
+    assert!(
+        last.len() == SIZE as usize && !last.contains(removed),
+        "{last:?}"
+    );
+    check_disks(&testbed, &first).await;
+    driver.delete("lab").await.unwrap();
+    assert!(balanced.lock().unwrap().is_empty());
+    assert!(testbed.leftovers().is_empty(), "{:?}", testbed.leftovers());
+}
+
+/// Applies until it is done: whoever gets an error calls again, and resumes a rollout that was suspended. The first `stops` programs are stopped after up
+/// to ten minutes, in whatever call they are.
+async fn insist(
+    driver: &PoolDriver,
+    file: &PoolsFile,
+    witness: &mut Witness,
+    clock: &SimClock,
+    stops: &mut Vec<u64>,
+) {
+    let mut errors: Vec<Error> = Vec::new();
+    while errors.len() < 50 {
+        let mut operation = driver.apply(file);
+        let stop = stops.pop();
+        let ended = async {
+            while operation.next().await.is_some() {
+                witness.check();
+            }
+            operation.finish().await
+        };
+        let ended = match stop {
+            None => Some(ended.await),
+            Some(after) => tokio::select! {
+                ended = ended => Some(ended),
+                () = clock.sleep(Duration::from_secs(after)) => None,
+            },
+        };
+        match ended {
+            Some(Ok(_)) => return,
+            Some(Err(error)) => errors.push(error),
+            None => continue,
+        }
+        let _ = driver.resume("lab").await;
+    }
+    let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
+    panic!("{errors:#?}");
+}
+
+async fn storm(seed: u64) {
+    let testbed = Testbed::builder().speed(3000.0).seed(seed).start();
+    let testbed = testbed.await.unwrap();
+    let (driver, client) = driver_of(&testbed);
+    let mut witness = Witness::of(&testbed);
+    driver.apply(&storage("a: 1")).await.unwrap();
+    let first = held(&client).await;
+    for machine in &first {
+        testbed.region().fill_disks(machine).unwrap();
+    }
+    let busy = FaultKind::Status {
+        status: 503,
+        retry_after: None,
+        body: None,
+    };
+    let faults = testbed.faults();
+    faults.order(Fault::new("*", "*", busy).probability(0.1));
+    // MAAS does it, and the answer is lost.
+    let lost = Fault::new("*", "*", FaultKind::Refuse).deed_done();
+    faults.order(lost.probability(0.05));
+    let unlucky = first
+        .iter()
+        .nth(usize::try_from(seed).unwrap() % first.len());
+    let region = testbed.region();
+    region.fail_next_deploy(unlucky.unwrap(), "a cable was loose");
+    // Every other time programs are stopped, too.
+    let stop = |number: u64| (number * 7919 + seed * 104_729) % 600;
+    let mut stops: Vec<u64> = (0..seed % 2 * 40).map(stop).collect();
+    let clock = testbed.clock();
+    insist(&driver, &storage("a: 2"), &mut witness, &clock, &mut stops).await;
+    faults.clear();
+    assert_eq!(held(&client).await, first, "seed {seed}");
+    check_disks(&testbed, &first).await;
+    driver.delete("lab").await.unwrap();
+    assert!(
+        testbed.leftovers().is_empty(),
+        "seed {seed}: {:?}",
+        testbed.leftovers()
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn faults_and_interruptions_break_no_promise() {
+    let seeds = if std::env::var_os("PROVE").is_some() {
+        100
+    } else {
+        4
+    };
+    let mut storms = JoinSet::new();
+    for seed in 0..seeds {
+        if storms.len() == 6 {
+            storms.join_next().await.unwrap().unwrap();
+        }
+        storms.spawn(storm(seed));
+    }
+    while let Some(storm) = storms.join_next().await {
+        storm.unwrap();
+    }
+}

@@ -1,0 +1,121 @@
+//! What is reported while a cluster or machine pools come, change and go, recorded in order. Each file shows one phase for all back ends: they are to use the
+//! same words for the same thing.
+
+use std::collections::BTreeMap;
+
+use insta::assert_snapshot;
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_driver::pools::PoolDriver;
+use lifecycle_driver::{ApplyOptions, EventKind, Operation};
+
+use crate::support::cases::side_by_side;
+use crate::support::documents::document;
+use crate::support::events::told;
+use crate::support::fake_management_cluster::Management;
+use crate::support::pools::pools;
+use crate::support::simulated_time::{builder, driver, maas, watch};
+
+#[derive(Clone, Copy)]
+enum BackEnd {
+    Palette,
+    ClusterApi,
+    Machines,
+}
+
+/// Events as text, without times. Machines are called by the order in which they appear.
+#[derive(Default)]
+struct Recorder {
+    names: BTreeMap<String, String>,
+    phases: Vec<String>,
+}
+
+impl Recorder {
+    async fn record<T>(&mut self, operation: Operation<T>) {
+        let (ended, events) = told(operation).await;
+        let lines: Vec<String> = events.iter().map(ToString::to_string).collect();
+        let mut text = lines.join("\n");
+        if let Err(error) = ended {
+            panic!("{error}\n{text}");
+        }
+        let named = events.iter().filter_map(|event| match event {
+            EventKind::Machine { hostname, .. } => Some(hostname),
+            EventKind::Node { node, .. } => Some(node),
+            _ => None,
+        });
+        for host in named {
+            let number = self.names.len() + 1;
+            let names = self.names.entry(host.clone());
+            names.or_insert_with(|| format!("host-{number}"));
+        }
+        for (host, name) in &self.names {
+            text = text.replace(host, name);
+        }
+        self.phases.push(text);
+    }
+}
+
+/// One node in each pool.
+fn small() -> ClusterDocument {
+    let (mut small, _) = document();
+    small.control_plane.size = 1;
+    small.workers[0].size = 1;
+    small
+}
+
+/// What is told of a creation, a change that replaces all nodes, and a deletion.
+async fn life(back_end: BackEnd) -> Vec<String> {
+    let mut recorder = Recorder::default();
+    let approved = ApplyOptions::new().approve_repave(true);
+    let mut cluster = small();
+    let mut newer = small();
+    newer.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
+    newer.kubernetes_version = "1.33.4".parse().ok();
+    match back_end {
+        BackEnd::Palette => {
+            let testbed = builder().start().await.unwrap();
+            let driver = driver(&testbed);
+            recorder.record(driver.apply(&cluster, &approved)).await;
+            recorder.record(driver.apply(&newer, &approved)).await;
+            recorder.record(driver.delete(&cluster.name)).await;
+        }
+        BackEnd::ClusterApi => {
+            for document in [&mut cluster, &mut newer] {
+                document.managed_by = ManagedBy::ClusterApi;
+                document.control_plane.machines.availability_zones.clear();
+                document.workers[0].machines.availability_zones.clear();
+            }
+            let management = Management::start(cluster.image.as_deref().unwrap()).await;
+            let driver = &management.driver;
+            recorder.record(driver.apply(&cluster, &approved)).await;
+            recorder.record(driver.apply(&newer, &approved)).await;
+            recorder.record(driver.delete(&cluster.name)).await;
+        }
+        BackEnd::Machines => {
+            let testbed = builder().start().await.unwrap();
+            let driver = PoolDriver::new(maas(&testbed)).watch(watch());
+            recorder.record(driver.apply(&pools(2, "a: 1"))).await;
+            recorder.record(driver.apply(&pools(2, "a: 2"))).await;
+            recorder.record(driver.delete("lab")).await;
+        }
+    }
+    recorder.phases
+}
+
+#[test]
+fn events_are_told_in_this_order() {
+    let back_ends = [
+        ("Palette", BackEnd::Palette),
+        ("Cluster API", BackEnd::ClusterApi),
+        ("Machine pools", BackEnd::Machines),
+    ];
+    let lives = side_by_side(&back_ends, async |(): &mut (), (name, back_end)| {
+        (*name, life(*back_end).await)
+    });
+    for (phase, called) in ["creation", "replacement", "deletion"].iter().enumerate() {
+        let told = lives
+            .iter()
+            .map(|(name, phases)| format!("## {name}\n{}\n", phases[phase]));
+        assert_snapshot!(*called, told.collect::<Vec<_>>().join("\n"));
+    }
+}

@@ -1,0 +1,80 @@
+//! Sample cluster documents, and the fields of document schemas.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::tree::Positions;
+use lifecycle_driver::document::read_cluster;
+use serde_json::Value;
+
+pub(crate) const EXAMPLE: &str = include_str!("../../../../examples/cluster.yaml");
+
+pub(crate) fn document() -> (ClusterDocument, Positions) {
+    read_cluster(EXAMPLE).unwrap()
+}
+
+/// The example with one place changed.
+pub(crate) fn changed(from: &str, to: &str) -> (ClusterDocument, Positions) {
+    assert!(EXAMPLE.contains(from), "{from}");
+    read_cluster(&EXAMPLE.replacen(from, to, 1)).unwrap()
+}
+
+/// A small cluster on any machine.
+pub(crate) fn small(name: &str, workers: u32) -> ClusterDocument {
+    let (mut small, _) = document();
+    small.name = name.to_owned();
+    small.managed_by = ManagedBy::ClusterApi;
+    small.control_plane.size = 1;
+    small.control_plane.machines.availability_zones.clear();
+    let pool = &mut small.workers[0];
+    pool.size = workers;
+    pool.machines = small.control_plane.machines.clone();
+    small
+}
+
+pub(crate) fn edge() -> ClusterDocument {
+    let (mut edge, _) = document();
+    edge.name = "edge".to_owned();
+    edge.managed_by = ManagedBy::ClusterApi;
+    edge.control_plane.size = 1;
+    edge.control_plane.machines.availability_zones.clear();
+    edge.workers[0].machines = edge.control_plane.machines.clone();
+    edge
+}
+
+pub(crate) fn fields_of(schema: &str) -> BTreeSet<String> {
+    let schema: Value = serde_json::from_str(schema).unwrap();
+    let mut found = BTreeSet::new();
+    fields(&schema, &schema, "", &mut found);
+    found
+}
+
+/// The pointers of all fields below `schema`, with `*` for any place in a list. A list of plain values is one field, and so is a map.
+fn fields(root: &Value, schema: &Value, path: &str, found: &mut BTreeSet<String>) {
+    if let Some(name) = schema["$ref"].as_str() {
+        let definition = root.pointer(name.trim_start_matches('#')).unwrap();
+        return fields(root, definition, path, found);
+    }
+    let before = found.len();
+    for choice in ["anyOf", "oneOf"]
+        .iter()
+        .filter_map(|of| schema[of].as_array())
+        .flatten()
+        .filter(|choice| choice["type"] != "null")
+    {
+        fields(root, choice, path, found);
+    }
+    for (name, field) in schema["properties"].as_object().into_iter().flatten() {
+        fields(root, field, &format!("{path}/{name}"), found);
+    }
+    if schema["items"].is_object() {
+        let mut items = BTreeSet::new();
+        fields(root, &schema["items"], &format!("{path}/*"), &mut items);
+        items.remove(&format!("{path}/*"));
+        found.extend(items);
+    }
+    if found.len() == before {
+        found.insert(path.to_owned());
+    }
+}

@@ -1,0 +1,40 @@
+//! Helpers that run an operation and collect its events.
+
+use lifecycle_driver::{EventKind, Operation};
+use sdk_transport::Error;
+
+/// Runs an operation and keeps what it told.
+pub(crate) async fn told<T>(mut operation: Operation<T>) -> (Result<T, Error>, Vec<EventKind>) {
+    let mut events = Vec::new();
+    while let Some(event) = operation.next().await {
+        events.push(event.kind);
+    }
+    (operation.finish().await, events)
+}
+
+pub(crate) fn texts(events: &[EventKind]) -> String {
+    let lines: Vec<String> = events.iter().map(ToString::to_string).collect();
+    lines.join("\n")
+}
+
+/// Goes on until an event says this; what was told until then.
+pub(crate) async fn until(operation: &mut Operation<()>, words: &str) -> Vec<String> {
+    let mut told = Vec::new();
+    while let Some(event) = operation.next().await {
+        told.push(event.to_string());
+        if told.last().unwrap().contains(words) {
+            return told;
+        }
+    }
+    panic!("{words}: {told:#?}")
+}
+
+/// Reads events until one contains this text, and returns it. The announced step has not been taken yet.
+pub(crate) async fn pause_at<T>(operation: &mut Operation<T>, text: &str) -> String {
+    while let Some(event) = operation.next().await {
+        if event.to_string().contains(text) {
+            return event.to_string();
+        }
+    }
+    panic!("no event contains {text:?}")
+}

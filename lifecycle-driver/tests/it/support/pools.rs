@@ -1,0 +1,200 @@
+//! Machine pools on simulated time, with an administrator and an ordinary MAAS user.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::pin::pin;
+use std::time::Duration;
+
+use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::{Operation, WatchOptions};
+use maas_client::{AllocateOptions, Client, Machine, MachineFilter, MachineUpdate, NodeStatus};
+use sdk_transport::Clock;
+use testbed::{Testbed, Timings};
+
+use crate::support::simulated_time::{builder, maas, maas_with_key, watch};
+
+pub(crate) const HOUR: Duration = Duration::from_secs(3600);
+
+/// Deployed machines by hostname, each with the ID of its installation, which changes when it is redeployed.
+pub(crate) type Installations = BTreeMap<String, Option<i64>>;
+
+pub(crate) struct Fixture {
+    pub(crate) testbed: Testbed,
+    pub(crate) maas: Client,
+    pub(crate) admin: PoolDriver,
+    /// A driver with the API key of `user1`.
+    pub(crate) user: PoolDriver,
+}
+
+/// The document `lab` with one pool, `web`. `fields` are added to the pool in YAML flow style.
+pub(crate) fn lab(size: u32, series: &str, fields: &str) -> PoolsFile {
+    let text = format!(
+        "schema_version: 1\nname: lab\npools:\n  - {{name: web, size: {size}, image: ubuntu/{series}, {fields}}}\n"
+    );
+    PoolsFile::parse(&text, "pools.yaml").unwrap()
+}
+
+impl Fixture {
+    pub(crate) async fn start() -> Self {
+        let testbed = builder().start().await.unwrap();
+        let user = maas_with_key(&testbed, testbed.maas_user_api_key());
+        Self {
+            maas: maas(&testbed),
+            admin: PoolDriver::new(maas(&testbed)).watch(watch()),
+            user: PoolDriver::new(user).watch(watch()),
+            testbed,
+        }
+    }
+
+    /// The same on a running clock, which `service` and `repair` need for their background timers. MAAS queries a BMC only on request, so a
+    /// stale power state stays stale however busy the test machine is.
+    pub(crate) async fn start_running() -> Self {
+        let mut timings = Timings::default();
+        (timings.deploy, timings.power_query) = (Duration::from_secs(240), Duration::MAX);
+        let builder = builder().timings(timings).paused(false).speed(2000.0);
+        let testbed = builder.start().await.unwrap();
+        let (admin, maas) = driver_with(&testbed, testbed.maas_api_key());
+        let (user, _) = driver_with(&testbed, testbed.maas_user_api_key());
+        Self {
+            testbed,
+            maas,
+            admin,
+            user,
+        }
+    }
+
+    /// The deployed machines that this MAAS user has annotated as members of any pool.
+    pub(crate) async fn deployed_by(&self, owner: &str) -> Installations {
+        let filter = MachineFilter::new().status([NodeStatus::Deployed]);
+        let machines = self.maas.machines().list(&filter).await.unwrap();
+        let members = machines.into_iter().filter(|machine| {
+            machine.owner.as_deref() == Some(owner)
+                && lifecycle_driver::pools::owner_of(machine).is_some()
+        });
+        members
+            .map(|it| (it.hostname, it.current_installation_result_id))
+            .collect()
+    }
+
+    /// The system ID of a machine.
+    pub(crate) fn id(&self, hostname: &str) -> String {
+        let machine = self.testbed.region().machine_named(hostname);
+        machine.unwrap().system_id
+    }
+
+    /// Allocates every free machine, and returns their system IDs.
+    pub(crate) async fn allocate_all_spares(&self) -> Vec<String> {
+        let mut spares = Vec::new();
+        while let Ok(machine) = self.maas.machines().allocate(&AllocateOptions::new()).await {
+            spares.push(machine.system_id);
+        }
+        spares
+    }
+
+    pub(crate) fn free(&self, system_ids: &[String]) {
+        for system_id in system_ids {
+            self.testbed.region().release(system_id, false).unwrap();
+        }
+    }
+
+    /// Runs an operation until it ends or this much simulated time has passed. Returns its events, one per line.
+    pub(crate) async fn run_for<T>(&self, operation: &mut Operation<T>, time: Duration) -> String {
+        let clock = self.testbed.clock();
+        let mut deadline = pin!(clock.sleep(time));
+        let mut events = String::new();
+        loop {
+            tokio::select! {
+                biased;
+                () = &mut deadline => return events,
+                event = operation.next() => match event {
+                    Some(event) => events += &format!("{event}\n"),
+                    None => return events,
+                },
+            }
+        }
+    }
+
+    /// How many requests with this `op` MAAS has received since the history was last cleared.
+    pub(crate) fn requests(&self, op: &str) -> usize {
+        let requests = self.testbed.history().requests().into_iter();
+        requests.filter(|it| it.query == format!("op={op}")).count()
+    }
+}
+
+pub(crate) async fn region() -> (Testbed, PoolDriver, Client) {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let (driver, client) = driver_of(&testbed);
+    (testbed, driver, client)
+}
+
+pub(crate) fn driver_of(testbed: &Testbed) -> (PoolDriver, Client) {
+    driver_with(testbed, testbed.maas_api_key())
+}
+
+/// The same with the key of any user.
+pub(crate) fn driver_with(testbed: &Testbed, key: &str) -> (PoolDriver, Client) {
+    let (now, sleep) = (testbed.clock(), testbed.clock());
+    let clock = Clock::new(
+        move || now.now(),
+        move |time| {
+            let sleep = sleep.clone();
+            async move { sleep.sleep(time).await }
+        },
+    );
+    let client = Client::builder(testbed.maas_url())
+        .api_key(key.parse().unwrap())
+        .clock(clock)
+        .build()
+        .unwrap();
+    let watch = WatchOptions::new().interval(Duration::from_secs(100));
+    (PoolDriver::new(client.clone()).watch(watch), client)
+}
+
+pub(crate) fn pools(storage: u32, user_data: &str) -> PoolsFile {
+    let text = format!(
+        "schema_version: 1\nname: lab\npools:\n  - name: storage\n    size: {storage}\n    machines: {{resource_pool: pool-a}}\n    \
+         image: ubuntu/jammy\n    rolling_update: contract_first\n    user_data: |\n      #cloud-config\n      {user_data}\n"
+    );
+    PoolsFile::parse(&text, "pools.yaml").unwrap()
+}
+
+/// The machines that the region says are ours.
+pub(crate) async fn held(client: &Client) -> BTreeSet<String> {
+    let ours = MachineFilter::new().agent_name(["palette-maas.lab".to_owned()]);
+    let machines = client.machines().list(&ours).await.unwrap();
+    machines
+        .iter()
+        .map(|machine| machine.hostname.clone())
+        .collect()
+}
+
+/// A pool with this image text whose servers stay, with a disk that is kept.
+pub(crate) fn keeping(size: u32, text: &str, disk: &str) -> PoolsFile {
+    let mut file = pools(size, text);
+    let pool = &mut file.document.pools[0];
+    pool.same_machine = true;
+    pool.keep_disks = vec![disk.to_owned()];
+    pool.machines.resource_pool = "store".to_owned();
+    file
+}
+
+/// The free machines of a resource pool of their own, which has as many as these.
+pub(crate) async fn store(client: &Client, count: usize) -> Vec<Machine> {
+    client
+        .resource_pools()
+        .create("store", &Default::default())
+        .await
+        .unwrap();
+    let free = MachineFilter::new()
+        .status([NodeStatus::Ready])
+        .pool(["pool-a"]);
+    let free = client.machines().list(&free).await.unwrap();
+    let mut free: Vec<Machine> = free.into_items();
+    free.retain(|machine| machine.power_type != "manual");
+    free.truncate(count);
+    for machine in &free {
+        let options = MachineUpdate::new().pool("store");
+        let machine = client.machine(&machine.system_id);
+        machine.update(&options).await.unwrap();
+    }
+    free
+}

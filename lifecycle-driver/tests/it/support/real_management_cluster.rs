@@ -1,0 +1,145 @@
+//! Cluster API's real controllers, started for a test: `tests/management-cluster/README.md`.
+
+use std::path::PathBuf;
+use std::process::{Command, Output};
+use std::time::Duration;
+
+use lifecycle_driver::{ClusterApiDriver, Driver, ManagementCluster, WatchOptions};
+use serde_json::{Value, json};
+use testbed::Testbed;
+use tokio::sync::{Mutex, MutexGuard};
+
+use crate::support::scaled_time::maas;
+
+/// Seconds of the region that pass in one of the controllers.
+const SPEED: f64 = 600.0;
+
+/// Its processes and files are there once.
+static ONE_AT_A_TIME: Mutex<()> = Mutex::const_new(());
+
+/// A management cluster whose provider uses a simulated region.
+pub(crate) struct Management {
+    pub(crate) testbed: Testbed,
+    pub(crate) kubeconfig: PathBuf,
+    _turn: MutexGuard<'static, ()>,
+}
+
+fn program(arguments: &[&str]) -> Output {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/management-cluster");
+    let mut command = Command::new(format!("{folder}/management-cluster"));
+    command.args(arguments).output().unwrap()
+}
+
+fn text(output: &Output) -> String {
+    let said = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{said}");
+    String::from_utf8_lossy(&output.stdout).trim().to_owned()
+}
+
+impl Management {
+    pub(crate) async fn start() -> Self {
+        let turn = ONE_AT_A_TIME.lock().await;
+        let testbed = Testbed::builder()
+            .speed(SPEED)
+            .machines(80)
+            .start()
+            .await
+            .unwrap();
+        let (url, key) = (testbed.maas_url(), testbed.maas_api_key().to_owned());
+        let started = tokio::task::spawn_blocking(move || {
+            // A test that failed may have left some of it.
+            text(&program(&["stop"]));
+            text(&program(&[
+                "start",
+                "--maas-url",
+                &url,
+                "--maas-api-key",
+                &key,
+            ]))
+        });
+        let started = started.await.unwrap();
+        let kubeconfig = started.strip_prefix("KUBECONFIG=").unwrap().into();
+        Self {
+            testbed,
+            kubeconfig,
+            _turn: turn,
+        }
+    }
+
+    /// A driver in a namespace of its own. Its polls are a second apart.
+    pub(crate) fn driver(&self, namespace: &str) -> ClusterApiDriver {
+        let management = ManagementCluster::new()
+            .kubeconfig(&self.kubeconfig)
+            .namespace(namespace);
+        let key = self.testbed.maas_api_key().to_owned();
+        let watch = WatchOptions::new()
+            .interval(Duration::from_secs_f64(SPEED))
+            .timeout(Duration::from_secs(60 * 24 * 3600));
+        let driver = Driver::cluster_api(management, maas(&self.testbed, &key));
+        driver.unwrap().watch(watch)
+    }
+
+    /// The answer of the API server.
+    pub(crate) async fn call(&self, method: &str, path: &str, body: Option<Value>) -> Value {
+        self.call_of(None, method, path, body).await
+    }
+
+    /// The answer of a workload cluster's API server: `NAMESPACE-NAME`.
+    pub(crate) async fn call_of(
+        &self,
+        cluster: Option<&str>,
+        method: &str,
+        path: &str,
+        body: Option<Value>,
+    ) -> Value {
+        let mut arguments = vec!["call".to_owned(), method.to_owned(), path.to_owned()];
+        arguments.extend(body.map(|body| body.to_string()));
+        arguments.extend(cluster.map(|cluster| format!("--cluster={cluster}")));
+        let answer = tokio::task::spawn_blocking(move || {
+            let arguments: Vec<&str> = arguments.iter().map(|it| &**it).collect();
+            text(&program(&arguments))
+        });
+        serde_json::from_str(&answer.await.unwrap()).unwrap()
+    }
+
+    /// Makes a namespace. It stays until its finalizers are gone.
+    pub(crate) async fn create_namespace(&self, name: &str, finalizers: Value) {
+        let namespace = json!({"metadata": {"name": name, "finalizers": finalizers}});
+        let path = "/api/v1/namespaces";
+        self.call("POST", path, Some(namespace)).await;
+    }
+
+    /// Creates an object as another program does.
+    pub(crate) async fn create_as(&self, manager: &str, object: Value) {
+        let text = |pointer| object.pointer(pointer).and_then(Value::as_str).unwrap();
+        let api = text("/apiVersion");
+        let plural = text("/kind").to_lowercase() + "s";
+        let namespace = text("/metadata/namespace");
+        let path = format!("/apis/{api}/namespaces/{namespace}/{plural}?fieldManager={manager}");
+        self.call("POST", &path, Some(object)).await;
+    }
+
+    /// The names of all objects of a kind in a namespace.
+    pub(crate) async fn names(&self, api: &str, namespace: &str, kind: &str) -> Vec<String> {
+        let path = format!("/apis/{api}/namespaces/{namespace}/{kind}");
+        let list = self.call("GET", &path, None).await;
+        let items = list["items"].as_array().unwrap().iter();
+        let names = items.map(|it| it["metadata"]["name"].as_str().unwrap().to_owned());
+        names.collect()
+    }
+
+    /// Ends a controller, and starts it again after so many seconds.
+    pub(crate) async fn restart(&self, controller: &str, pause: &str) {
+        let (controller, pause) = (controller.to_owned(), pause.to_owned());
+        let restarted = tokio::task::spawn_blocking(move || {
+            text(&program(&["restart", &controller, "--pause", &pause]))
+        });
+        restarted.await.unwrap();
+    }
+}
+
+impl Drop for Management {
+    fn drop(&mut self) {
+        program(&["stop"]);
+    }
+}

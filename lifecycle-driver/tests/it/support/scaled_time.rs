@@ -1,0 +1,23 @@
+//! Clock and MAAS client for a testbed whose time runs by itself, faster than real time.
+
+use sdk_transport::Clock;
+use testbed::Testbed;
+
+pub(crate) fn clock(testbed: &Testbed) -> Clock {
+    let (now, sleep) = (testbed.clock(), testbed.clock());
+    Clock::new(
+        move || now.now(),
+        move |time| {
+            let sleep = sleep.clone();
+            async move { sleep.sleep(time).await }
+        },
+    )
+}
+
+pub(crate) fn maas(testbed: &Testbed, key: &str) -> maas_client::Client {
+    maas_client::Client::builder(testbed.maas_url())
+        .api_key(key.parse().unwrap())
+        .clock(clock(testbed))
+        .build()
+        .unwrap()
+}
