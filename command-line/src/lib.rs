@@ -12,68 +12,14 @@ macro_rules! say_lines {
     ($($text:tt)*) => { $crate::output::say(&format!($($text)*)) };
 }
 
-mod advice;
-mod agreed;
-mod answer;
-mod answers;
-mod apply;
-mod arguments;
-mod background;
-mod calls;
-mod clusters;
-mod columns;
-mod completion;
-mod delete;
-mod doctor;
-mod document;
-mod field_path;
-mod files;
-mod format;
-mod free_name;
-mod gateway;
-mod gateways_first;
-mod habits;
-mod init;
-mod interrupt;
-mod inventory;
-mod kubeconfig;
-mod left;
-mod listen;
-mod listing;
-mod login;
-mod machine_names;
-mod manifests;
-mod nodes;
-mod not_done;
-mod options;
+mod api;
+mod args;
+mod commands;
+mod context;
+mod input;
+mod metrics;
 mod output;
-mod page;
-mod plan;
-mod pools;
-mod profiles;
-mod progress;
-mod questions;
-mod reader;
-mod repair;
-mod report;
-mod scale;
-mod secrets;
-mod servers;
-mod service;
 mod session;
-mod shell;
-mod simulate;
-mod site;
-mod spelling;
-mod status;
-mod table;
-mod texts;
-mod through;
-mod twin;
-mod typed_secrets;
-mod value;
-mod watch;
-mod words;
 
 use std::ffi::OsString;
 
@@ -81,22 +27,27 @@ use clap::Parser;
 use clap::error::ErrorKind;
 use sdk_transport::Error;
 
-use crate::arguments::{Arguments, Command};
-use crate::calls::Call;
-use crate::format::{Format, Writing};
+use crate::api::{Call, aliases};
+use crate::args::{Arguments, Command};
+use crate::commands::{
+    apply, completion, delete, describe, doctor, gateway, init, inventory, login, manifests, plan,
+    pools, repair, scale, service, simulate, status, twin,
+};
+use crate::input::secret_arguments;
 use crate::output::Output;
-use crate::progress::LogFormat;
+use crate::output::format::{Format, Writing};
+use crate::output::progress::LogFormat;
+use crate::output::shell::Shell;
 use crate::session::{Session, Stop};
-use crate::shell::Shell;
 
 /// Runs the command with these arguments, without the program's own name, and gives its exit code.
 ///
 /// `program` is what starts this program again, such as `[python, -m, palette_maas]`: servers in the background need it.
 #[must_use]
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
-    typed_secrets::remember(&arguments);
+    secret_arguments::remember(&arguments);
     let words = std::iter::once(OsString::from("palette-maas")).chain(arguments);
-    let words = habits::with_server(words.collect());
+    let words = aliases::with_server(words.collect());
     let mut arguments = match Arguments::try_parse_from(&words) {
         Ok(arguments) => arguments,
         Err(error) => {
@@ -160,7 +111,9 @@ pub(crate) fn refuse(error: &clap::Error) -> u8 {
     } else {
         say!(
             "palette-maas: {}",
-            in_a_line(&typed_secrets::mask(&typed_secrets::usage_error(error)))
+            in_a_line(&secret_arguments::mask(&secret_arguments::usage_error(
+                error
+            )))
         );
     }
     u8::from(error.use_stderr())
@@ -203,13 +156,13 @@ async fn carry_out(command: Command, call: Option<Call>, session: &Session) -> R
         Command::Plan(arguments) => plan::plan(session, arguments).await,
         Command::Apply(arguments) => apply::apply(session, arguments).await,
         Command::Status(arguments) => status::run(session, arguments).await,
-        Command::Describe { name, through } => clusters::describe(session, &name, &through).await,
+        Command::Describe { name, through } => describe::describe(session, &name, &through).await,
         Command::Manifests(arguments) => manifests::run(session, arguments).await,
         Command::Kubeconfig {
             name,
             write,
             through,
-        } => clusters::kubeconfig(session, &name, write.as_deref(), &through).await,
+        } => describe::kubeconfig(session, &name, write.as_deref(), &through).await,
         Command::Scale(arguments) => scale::run(session, arguments).await,
         Command::Delete(arguments) => delete::run(session, arguments).await,
         Command::Gateway(command) => gateway::run(session, command).await,

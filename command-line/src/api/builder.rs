@@ -1,0 +1,316 @@
+//! The command that takes every call of a client, made from their definitions.
+
+use std::collections::BTreeMap;
+
+use clap::{Arg, ArgAction, Args, Command, ValueHint};
+use sdk_transport::definition::{Api, Definition, Field, Type};
+
+use super::hardware_filter;
+use super::summary::about;
+use crate::api::partial_failure::deletes;
+use crate::api::values;
+use crate::args::Common;
+use crate::output::hints;
+
+/// A document with options.
+pub(super) const OPTIONS: &str = "filename";
+
+/// That a deletion may find nothing.
+pub(super) const IGNORE_NOT_FOUND: &str = "ignore-not-found";
+
+/// Something that can be called, and the resource under which people find it.
+pub(crate) struct Known {
+    pub(super) class: &'static str,
+    pub(super) noun: &'static str,
+    pub(crate) keys: &'static [Field],
+    pub(crate) call: &'static Definition,
+}
+
+pub(crate) type Calls = BTreeMap<&'static str, BTreeMap<&'static str, Known>>;
+
+/// All calls by resource and name; those of the client itself have no resource.
+pub(crate) fn known<A: Api>() -> Calls {
+    let mut resources = Calls::new();
+    for block in A::BLOCKS {
+        let of_class = || A::BLOCKS.iter().filter(|other| other.class == block.class);
+        let accessor = of_class().find_map(|block| block.accessor).unwrap_or("");
+        let keys = of_class().map(|block| block.keys);
+        let keys = keys.max_by_key(|keys| keys.len()).unwrap_or(&[]);
+        let calls = block.calls.iter().map(|entry| &entry.definition);
+        for call in calls.filter(|call| call.public) {
+            let known = Known {
+                class: block.class,
+                noun: block.noun,
+                keys,
+                call,
+            };
+            resources
+                .entry(accessor)
+                .or_default()
+                .insert(call.function, known);
+        }
+    }
+    resources
+}
+
+/// The command that takes every call of this client.
+pub(crate) fn command<A: Api>(name: &'static str) -> Command {
+    command_with::<A>(name, &|_| true)
+}
+
+/// The same with the calls of some resources only: writing the help of all takes longer than most calls.
+pub(super) fn command_with<A: Api>(name: &'static str, is_meant: &dyn Fn(&str) -> bool) -> Command {
+    let mut command = Command::new(name)
+        .about(format!(
+            "Any call of {}",
+            if name == "maas" { "MAAS" } else { "Palette" }
+        ))
+        .subcommand_required(true)
+        .arg_required_else_help(true)
+        .disable_help_subcommand(true);
+    let all = known::<A>();
+    for (resource, calls) in &all {
+        // `subnet get` is `subnets get`, unless there are calls of both.
+        let mut nouns = calls.values().map(|known| known.noun.replace(' ', "_"));
+        let is_one = |noun: &str| {
+            let stem = noun.get(..noun.len().saturating_sub(1));
+            !all.contains_key(noun) && stem.is_some_and(|stem| resource.starts_with(stem))
+        };
+        let one = nouns.find(|noun| is_one(noun));
+        let is_meant =
+            resource.is_empty() || is_meant(resource) || one.as_deref().is_some_and(is_meant);
+        let calls = calls
+            .values()
+            .filter(|_| is_meant)
+            .map(|known| call_command::<A>(name, resource, known));
+        command = if resource.is_empty() {
+            command.subcommands(calls)
+        } else {
+            let mut blocks = A::BLOCKS.iter();
+            let block = blocks.find(|block| block.accessor == Some(resource));
+            let about = first_sentence(block.map_or("", |block| block.doc));
+            let about = hints::help::<A>(name, &about, &[]);
+            let group = group(resource.replace('_', "-"), about).subcommands(calls);
+            command.subcommand(group.aliases(one.map(|noun| noun.replace('_', "-"))))
+        };
+    }
+    command
+}
+
+/// A command that only holds others.
+fn group(name: String, about: String) -> Command {
+    with_help(Command::new(name).about(about))
+        .subcommand_required(true)
+        .arg_required_else_help(true)
+        .disable_help_subcommand(true)
+}
+
+/// `-h` and `--help` show the same, one line for each argument.
+fn with_help(command: Command) -> Command {
+    let help = Arg::new("@help")
+        .short('h')
+        .long("help")
+        .action(ArgAction::HelpShort)
+        .help("Print help");
+    command.disable_help_flag(true).arg(help)
+}
+
+fn call_command<A: Api>(client: &str, resource: &str, known: &Known) -> Command {
+    let arguments = arguments(known);
+    let options = options(&arguments);
+    let help = |text: &str, own: &str| {
+        let others = options.iter().filter(|option| **option != own);
+        hints::help::<A>(client, text, &others.copied().collect::<Vec<_>>())
+    };
+    let command = Command::new(known.call.function.replace('_', "-"));
+    let sentence = help(&first_sentence(known.call.doc), "");
+    let mut command = with_help(command.about(about(known, resource, &sentence)));
+    let takes_file = takes_options_file(known);
+    for (place, (field, is_position)) in arguments.into_iter().enumerate() {
+        let mut argument = argument(field, is_position);
+        // The VLANs of all fabrics can be listed, too.
+        if known.class == "Vlans" && known.call.function == "list" {
+            argument = argument.required(false);
+        }
+        if takes_file && is_position && place >= known.keys.len() {
+            argument = argument.required(false).required_unless_present(OPTIONS);
+        }
+        let text = argument.get_help().map(ToString::to_string);
+        command = command.arg(argument.help(help(&text.unwrap_or_default(), field.name)));
+    }
+    command = command.args(hardware_filter::arguments(known.class, known.call));
+    if takes_file {
+        let file = Arg::new(OPTIONS)
+            .short('f')
+            .long(OPTIONS)
+            .alias("file")
+            .value_name("FILE")
+            .value_hint(ValueHint::AnyPath)
+            .help("Take what is not given here from a document, JSON or YAML, with these names");
+        command = command.arg(file);
+    }
+    if deletes(known.call) {
+        let ignore = Arg::new(IGNORE_NOT_FOUND)
+            .long(IGNORE_NOT_FOUND)
+            .action(ArgAction::SetTrue)
+            .help("End well if it is not there");
+        command = command.arg(ignore);
+    }
+    with_common(command)
+}
+
+/// Whether a document can say what the call is to do: of many options, not of a filter.
+pub(crate) fn takes_options_file(known: &Known) -> bool {
+    let is_options = |argument: &Field| match argument.kind {
+        Type::Record(record) => record().input.as_ref().is_some_and(|input| !input.filter),
+        _ => false,
+    };
+    let is_taken = |(field, _): &(&Field, bool)| ["file", OPTIONS].contains(&field.name);
+    known.call.arguments.iter().any(is_options) && !arguments(known).iter().any(is_taken)
+}
+
+/// Adds the options that every command has, unless the call has an argument of that name.
+fn with_common(mut command: Command) -> Command {
+    let common = Common::augment_args(Command::new("common"));
+    for option in common.get_arguments() {
+        let is_taken = |other: &Arg| {
+            other.get_id() == option.get_id()
+                || other.get_long() == option.get_long()
+                || other.get_short().is_some() && other.get_short() == option.get_short()
+        };
+        if !command.get_arguments().any(is_taken) {
+            let option = option.clone().global(false);
+            command = command.arg(option.help_heading(FOR_ALL));
+        }
+    }
+    let show = Arg::new(SHOW_SECRETS)
+        .long(SHOW_SECRETS)
+        .action(ArgAction::SetTrue)
+        .help("Show passwords and keys within the answer")
+        .help_heading(FOR_ALL);
+    command.arg(show)
+}
+
+/// The heading of those options in the help.
+const FOR_ALL: &str = "For all calls";
+
+/// Whether secrets within an answer are shown.
+pub(super) const SHOW_SECRETS: &str = "show-secrets";
+
+fn first_sentence(doc: &str) -> String {
+    let doc = plain(doc).replace('\n', " ");
+    // `e.g. ` ends no sentence.
+    let ends = doc.match_indices(". ").map(|(end, _)| end);
+    let mut ends =
+        ends.filter(|end| !doc[..*end].ends_with("e.g") && !doc[..*end].ends_with("i.e"));
+    let end = ends.next().unwrap_or(doc.len());
+    doc[..end].trim().trim_end_matches('.').to_owned()
+}
+
+/// What a call takes, in the order of its positions: first what names the object, then what it cannot do without.
+pub(crate) fn arguments(known: &Known) -> Vec<(&'static Field, bool)> {
+    let keys = known.keys.iter().map(|key| (key, true));
+    let others = known.call.arguments.iter().flat_map(|argument| {
+        let is_options = matches!(argument.kind, Type::Record(record) if record().input.is_some());
+        let fields = match argument.kind {
+            Type::Record(record) if is_options => record().fields,
+            _ => std::slice::from_ref(argument),
+        };
+        fields
+            .iter()
+            .map(move |field| (field, !is_options && !field.kind.required().1))
+    });
+    let mut all: Vec<_> = keys.chain(others).collect();
+    // Several values can only stand at the end.
+    let lists = |kind: &Type| matches!(kind, Type::List(_) | Type::CommaList | Type::Map(_));
+    let last = all.iter().rposition(|(_, is_position)| *is_position);
+    for (place, (field, is_position)) in all.iter_mut().enumerate() {
+        *is_position &= !matches!(field.kind, Type::Boolean | Type::Wait);
+        *is_position &= !lists(&field.kind) || Some(place) == last;
+    }
+    all
+}
+
+pub(super) fn options(arguments: &[(&'static Field, bool)]) -> Vec<&'static str> {
+    let options = arguments.iter().filter(|(_, is_position)| !is_position);
+    options.map(|(field, _)| field.name).collect()
+}
+
+fn argument(field: &'static Field, is_position: bool) -> Arg {
+    let (kind, _) = field.kind.required();
+    let help = match field.doc {
+        "" if field.name == "system_id" => "Its id or host name".to_owned(),
+        "" if field.name == "uid" => "Its uid or name".to_owned(),
+        "" if matches!(kind, Type::Wait) => "How long to wait at most, such as `30m`".to_owned(),
+        "" if values::is_many(kind) => "Several, or `@FILE` with one in each line".to_owned(),
+        "" if !field.of.is_empty() => "Its name or id".to_owned(),
+        doc => plain(doc).replace('\n', " "),
+    };
+    let mut argument = Arg::new(field.name)
+        .help(help.trim_end_matches('.').to_owned())
+        .value_name(values::placeholder(field));
+    if values::is_many(kind) {
+        argument = argument.action(ArgAction::Append);
+        if is_position {
+            argument = argument.num_args(1..);
+        }
+    }
+    if is_position {
+        return argument.required(true);
+    }
+    if matches!(kind, Type::Boolean) {
+        argument = argument
+            .num_args(0..=1)
+            .require_equals(true)
+            .default_missing_value("true");
+    }
+    let dashed = match (kind, field.name) {
+        (Type::Wait, _) => "timeout".to_owned(),
+        (_, name) => name.replace('_', "-"),
+    };
+    if dashed != field.name {
+        argument = argument.alias(field.name);
+    }
+    argument.long(dashed).allow_hyphen_values(true)
+}
+
+/// Markdown as people read it in a terminal: links by their words.
+fn plain(text: &str) -> String {
+    let mut plain = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once('[') {
+        let Some((words, after)) = after.split_once(']') else {
+            break;
+        };
+        plain.push_str(before);
+        plain.push_str(words);
+        rest = match after.strip_prefix('(') {
+            Some(after) => after.split_once(')').map_or(after, |(_, after)| after),
+            None => after,
+        };
+    }
+    plain + rest
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_call_can_be_typed() {
+        for command in [
+            command::<maas_client::Client>("maas"),
+            command::<palette_client::Client>("palette"),
+        ] {
+            assert!(command.get_subcommands().count() > 30);
+            // What cannot be parsed ends the program here, with the reason.
+            command.debug_assert();
+        }
+    }
+
+    #[test]
+    fn links_are_their_words() {
+        let text = "See [`Key`](crate::Key), [Error] and [here](x).";
+        assert_eq!(plain(text), "See `Key`, Error and here.");
+    }
+}

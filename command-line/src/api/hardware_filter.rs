@@ -1,0 +1,320 @@
+//! Machines by what stands on them or in an inventory: a serial number, the address of the controller that switches one (BMC), or its own; and machines
+//! and images by their age. MAAS has no filter for these, so that they are looked up first.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+
+use clap::{Arg, ArgMatches};
+use futures_util::{StreamExt, TryStreamExt, stream};
+use jiff::{SignedDuration, Timestamp};
+use maas_client::{
+    BootResourceFilter, Client, HardwareInfo, MachineFilter, NodeStatus, ResultType,
+    ScriptResultFilter,
+};
+use sdk_transport::Error;
+use sdk_transport::definition::Definition;
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+use url::Url;
+
+use crate::api::values::duration;
+
+/// So many questions about single machines are asked at once.
+const AT_ONCE: usize = 8;
+
+/// What lists of these calls take beside the filters of MAAS.
+const MACHINES: &str = "Machines.list";
+const IMAGES: &str = "BootResources.list";
+
+/// What was asked for.
+#[derive(Debug, Default)]
+pub(super) struct Hardware {
+    serial: Option<String>,
+    ip: Option<String>,
+    bmc: Option<String>,
+    older_than: Option<SignedDuration>,
+}
+
+/// The rows that are meant, by their key, with what is shown of each; and the name of that.
+pub(crate) struct Only {
+    pub(crate) key: &'static str,
+    pub(crate) shown: &'static str,
+    pub(crate) rows: BTreeMap<String, Value>,
+}
+
+/// The options of this call that MAAS does not have.
+pub(super) fn arguments(class: &str, call: &Definition) -> Vec<Arg> {
+    let option = |name: &'static str, value: &'static str, help: &'static str| {
+        Arg::new(name).long(name).value_name(value).help(help)
+    };
+    let age = |help| {
+        let parse = |text: &str| duration(text).ok_or("write it like `12h`, `30d` or `6w`");
+        option("older-than", "TIME", help).value_parser(parse)
+    };
+    match &*format!("{class}.{}", call.function) {
+        MACHINES => vec![
+            option(
+                "serial",
+                "NUMBER",
+                "The serial number of the server, its board or its chassis",
+            )
+            .alias("serial-number"),
+            option("ip", "ADDRESS", "One of its own addresses"),
+            option(
+                "bmc",
+                "ADDRESS",
+                "The address of the controller that switches it (BMC)",
+            )
+            .aliases(["bmc-address", "power-address", "ipmi"]),
+            age("Only deployed machines that were installed so long ago, such as `30d`")
+                .aliases(["deployed-before", "installed-before"]),
+        ],
+        IMAGES => vec![age(
+            "Only images whose newest version is so old, such as `30d`",
+        )],
+        _ => Vec::new(),
+    }
+}
+
+impl Hardware {
+    /// The column that shows the age of what is listed.
+    pub(super) fn column(&self, call: &str) -> Option<&'static str> {
+        self.older_than?;
+        Some(match call {
+            IMAGES => "VERSION:['version']",
+            _ => "INSTALLED:['installed']",
+        })
+    }
+
+    /// What stands in these options; other calls have some of the same name.
+    pub(super) fn read(call: &str, matches: &ArgMatches) -> Self {
+        if ![MACHINES, IMAGES].contains(&call) {
+            return Self::default();
+        }
+        let text = |name| matches.try_get_one::<String>(name).ok().flatten().cloned();
+        Self {
+            serial: text("serial"),
+            ip: text("ip"),
+            bmc: text("bmc"),
+            older_than: matches.try_get_one("older-than").ok().flatten().copied(),
+        }
+    }
+
+    /// The rows that are meant; nothing if all are. `given` then has the system ids, for MAAS to send no others.
+    pub(super) async fn only(
+        &self,
+        maas: &Client,
+        call: &str,
+        given: &mut Map<String, Value>,
+    ) -> Result<Option<Only>, Error> {
+        if call == IMAGES {
+            let Some(age) = self.older_than else {
+                return Ok(None);
+            };
+            return images(maas, age).await.map(Some);
+        }
+        let mut found: Option<BTreeMap<String, Value>> = None;
+        let mut keep = |these: BTreeMap<String, Value>| {
+            let before = found.take();
+            let is_left = |id: &String| before.as_ref().is_none_or(|it| it.contains_key(id));
+            found = Some(these.into_iter().filter(|(id, _)| is_left(id)).collect());
+        };
+        if let Some(serial) = &self.serial {
+            keep(servers(maas, |it| it.has_serial(serial)).await?);
+        }
+        if let Some(address) = &self.ip {
+            keep(servers(maas, |it| it.ip_addresses.contains(address)).await?);
+        }
+        if let Some(address) = &self.bmc {
+            keep(switched_by(maas, address).await?);
+        }
+        if let Some(age) = self.older_than {
+            keep(installed(maas, age).await?);
+        }
+        // A longer address is refused on the way.
+        if let Some(found) = found.as_ref().filter(|found| found.len() <= 200) {
+            given.insert("system_id".to_owned(), found.keys().cloned().collect());
+        }
+        Ok(found.map(|rows| Only {
+            key: "system_id",
+            shown: "installed",
+            rows,
+        }))
+    }
+}
+
+/// The machine that somebody means by a number or an address, where no host is called so. Nothing if it looks like a name.
+pub(super) async fn meant(maas: &Client, text: &str) -> Result<Option<String>, Error> {
+    let is_ip = text.parse::<IpAddr>().is_ok();
+    let is_mac = text.len() == 17 && text.split([':', '-']).count() == 6;
+    let is_serial =
+        text.chars().any(char::is_uppercase) && text.chars().any(|it| it.is_ascii_digit());
+    if !is_ip && !is_mac && !is_serial {
+        return Ok(None);
+    }
+    let hosts = MachineFilter::new().hostname(text);
+    if !is_ip && !is_mac && !maas.machines().list_as::<Server>(&hosts).await?.is_empty() {
+        return Ok(None);
+    }
+    let found = if is_mac {
+        let machines = maas.machines();
+        let found = machines
+            .list_as::<Server>(&MachineFilter::new().mac_address(text))
+            .await?;
+        found
+            .complete()?
+            .into_iter()
+            .map(|it| (it.system_id, Value::Null))
+            .collect()
+    } else {
+        servers(maas, |it| {
+            it.has_serial(text) || it.ip_addresses.iter().any(|ip| ip == text)
+        })
+        .await?
+    };
+    // Who switches machines is known to administrators alone.
+    let found = match found.is_empty() && is_ip {
+        true => switched_by(maas, text).await.unwrap_or_default(),
+        false => found,
+    };
+    let mut ids = found.into_keys();
+    match (ids.next(), ids.next()) {
+        (Some(id), None) => Ok(Some(id)),
+        (None, _) => Ok(None),
+        (Some(first), Some(second)) => {
+            let message = format!("`{text}` belongs to several machines");
+            Err(Error::invalid_input(message).with_hint(format!("name one of {first}, {second}")))
+        }
+    }
+}
+
+/// What is read of each machine.
+#[derive(Deserialize)]
+struct Server {
+    system_id: String,
+    #[serde(default)]
+    ip_addresses: Vec<String>,
+    #[serde(default)]
+    hardware_info: Value,
+}
+
+impl Server {
+    fn has_serial(&self, serial: &str) -> bool {
+        let info = HardwareInfo::deserialize(&self.hardware_info).unwrap_or_default();
+        let serials = [
+            info.system_serial,
+            info.mainboard_serial,
+            info.chassis_serial,
+        ];
+        serials
+            .iter()
+            .any(|it| it.eq_ignore_ascii_case(serial.trim()))
+    }
+}
+
+async fn servers(
+    maas: &Client,
+    is_it: impl Fn(&Server) -> bool,
+) -> Result<BTreeMap<String, Value>, Error> {
+    let all = maas
+        .machines()
+        .list_as::<Server>(&MachineFilter::new())
+        .await?;
+    let found = all.complete()?.into_iter().filter(is_it);
+    Ok(found.map(|it| (it.system_id, Value::Null)).collect())
+}
+
+/// The machines whose power goes through this address.
+async fn switched_by(maas: &Client, address: &str) -> Result<BTreeMap<String, Value>, Error> {
+    let all = maas.machines().power_parameters(None).await?;
+    let wanted = host(address);
+    let is_it = |parameters: &Value| {
+        parameters["power_address"]
+            .as_str()
+            .is_some_and(|it| host(it) == wanted)
+    };
+    let found = all
+        .expose_all()
+        .iter()
+        .filter(|(_, parameters)| is_it(parameters));
+    Ok(found.map(|(id, _)| (id.clone(), Value::Null)).collect())
+}
+
+/// `10.0.0.9` of `qemu+ssh://ubuntu@10.0.0.9/system` and of `10.0.0.9:623`.
+fn host(address: &str) -> String {
+    let address = address.trim();
+    let whole = match address.contains("://") {
+        true => address.to_owned(),
+        false if address.parse::<IpAddr>().is_ok() => return address.to_lowercase(),
+        false => format!("bmc://{address}"),
+    };
+    let host = Url::parse(&whole)
+        .ok()
+        .and_then(|url| url.host_str().map(str::to_lowercase));
+    host.unwrap_or_else(|| address.to_lowercase())
+}
+
+fn before(maas: &Client, age: SignedDuration) -> Result<Timestamp, Error> {
+    let before = maas.clock().now().checked_sub(age);
+    before.map_err(|error| Error::invalid_input(error.to_string()))
+}
+
+/// Deployed machines that were installed before, with the time.
+async fn installed(maas: &Client, age: SignedDuration) -> Result<BTreeMap<String, Value>, Error> {
+    let before = before(maas, age)?;
+    let deployed = MachineFilter::new().status(NodeStatus::Deployed);
+    let machines = maas
+        .machines()
+        .list_as::<Server>(&deployed)
+        .await?
+        .complete()?;
+    let installations = ScriptResultFilter::new().kind(ResultType::Installation);
+    let times = stream::iter(machines).map(|machine| {
+        let results = maas.script_results(&machine.system_id);
+        let installations = &installations;
+        async move {
+            let sets = results.list(installations).await?.complete()?;
+            let ended = sets
+                .iter()
+                .filter_map(|set| set.ended.or(set.started))
+                .max();
+            Ok::<_, Error>((machine.system_id, ended))
+        }
+    });
+    let times: Vec<_> = times.buffer_unordered(AT_ONCE).try_collect().await?;
+    let old = times.into_iter().filter_map(|(id, ended)| {
+        let ended = ended.filter(|ended| *ended < before)?;
+        Some((id, json!(ended)))
+    });
+    Ok(old.collect())
+}
+
+/// Images whose newest version came before, with that version.
+async fn images(maas: &Client, age: SignedDuration) -> Result<Only, Error> {
+    let before = before(maas, age)?.to_string();
+    let images = maas
+        .boot_resources()
+        .list(&BootResourceFilter::new())
+        .await?;
+    let versions = stream::iter(images.complete()?).map(|image| async move {
+        let image = maas.boot_resources().get(image.id).await?;
+        let sets = image.sets.into_values().filter(|set| set.complete);
+        Ok::<_, Error>((image.id, sets.map(|set| set.version).max()))
+    });
+    let versions: Vec<_> = versions.buffer_unordered(AT_ONCE).try_collect().await?;
+    // A version begins with its day: `20260801` or `20260801.1`.
+    let day: String = before
+        .chars()
+        .filter(char::is_ascii_digit)
+        .take(8)
+        .collect();
+    let old = versions.into_iter().filter_map(|(id, version)| {
+        let version = version.filter(|version| version.get(..8).is_some_and(|it| it < &*day))?;
+        Some((id.to_string(), json!(version)))
+    });
+    Ok(Only {
+        key: "id",
+        shown: "version",
+        rows: old.collect(),
+    })
+}

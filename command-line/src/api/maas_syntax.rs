@@ -1,0 +1,388 @@
+//! Options as MAAS's own command writes them: `dhcp_on=True`, `script@=FILE`, and by the names that MAAS has for them.
+
+use std::ffi::OsString;
+use std::net::IpAddr;
+
+use base64::{Engine, engine::general_purpose::STANDARD};
+use sdk_transport::definition::{Field, Type};
+
+use crate::api::normalize::takes_next;
+use crate::api::{Known, takes_options_file, values};
+
+/// Other names of options, by those that they have here.
+const OTHER_OPTIONS: [(&[&str], &[&str]); 13] = [
+    (
+        &["distro", "image", "os", "release", "series"],
+        &["distro_series"],
+    ),
+    (
+        &["host", "machine", "name", "node", "server"],
+        &["hostname", "system_id"],
+    ),
+    (&["state"], &["status"]),
+    (&["arch"], &["architecture"]),
+    (&["kernel"], &["hwe_kernel"]),
+    (&["cloud_init", "userdata"], &["user_data"]),
+    (&["az", "availability_zone"], &["zone"]),
+    (&["pool"], &["resource_pool"]),
+    (&["resource_pool"], &["pool"]),
+    (&["cores", "cpu", "cpus"], &["min_cpu"]),
+    (&["ip"], &["ip_address", "ip_addresses"]),
+    (&["mac"], &["mac_address"]),
+    (&["message", "reason"], &["comment"]),
+];
+
+/// Options that every call has: they are no part of another name.
+const OF_ALL: [&str; 11] = [
+    "",
+    "file",
+    "filename",
+    "help",
+    "ignore_not_found",
+    "no_headers",
+    "output",
+    "profile",
+    "show_secrets",
+    "sort_by",
+    "timeout",
+];
+
+/// The same words with options as they are written here. A word that may be somebody's text stays as it is.
+pub(crate) fn as_options(
+    words: Vec<OsString>,
+    call: &Known,
+    arguments: &[(&'static Field, bool)],
+) -> Result<Vec<OsString>, String> {
+    let (words, values) = match words.iter().position(|word| word == "--") {
+        Some(end) => (words[..end].to_vec(), words[end..].to_vec()),
+        None => (words, Vec::new()),
+    };
+    let first = first_pair(&words, call, arguments)?;
+    let mut written = Vec::with_capacity(words.len() + values.len());
+    let mut rest = words.into_iter().enumerate().peekable();
+    while let Some((place, word)) = rest.next() {
+        let text = word.to_str().unwrap_or_default();
+        let is_pair = first.is_some_and(|first| place >= first) && !text.starts_with('-');
+        let option = text.strip_prefix("--").or(is_pair.then_some(text));
+        let (typed, value) = match option.map(|option| option.split_once('=').ok_or(option)) {
+            Some(Ok((typed, value))) => (typed, Some(value)),
+            Some(Err(typed)) => (typed, None),
+            None => ("", None),
+        };
+        let (typed, is_file) = match typed.strip_suffix('@') {
+            Some(typed) if is_pair => (typed, true),
+            _ => (typed, false),
+        };
+        let typed = typed.replace('-', "_");
+        let found = named(&typed, arguments);
+        let is_option = text.starts_with("--") && !OF_ALL.contains(&&*typed);
+        let found = found.or_else(|| Some((meant(&typed, arguments).filter(|_| is_option)?, None)));
+        let Some((field, part)) = found else {
+            let has_next = value.is_none() && !["json", "yaml"].contains(&&*typed);
+            let next = rest.peek().filter(|_| has_next);
+            let next = next.and_then(|(_, next)| Some(next.to_str()?.to_owned()));
+            let given = value.map(str::to_owned).or(next);
+            if let Some(option) = writing(&typed, given.as_deref()).filter(|_| is_option) {
+                written.push(option.into());
+                has_next.then(|| rest.next());
+                continue;
+            }
+            let has_value = takes_next(text, arguments);
+            written.push(word);
+            written.extend(has_value.then(|| rest.next()).flatten().map(|(_, it)| it));
+            continue;
+        };
+        let is_flag = matches!(field.kind.required().0, Type::Boolean);
+        let is_said = |word: &OsString| {
+            let said = ["true", "false"];
+            said.iter().any(|said| word.eq_ignore_ascii_case(said))
+        };
+        let mut value = value.map(|value| match is_pair && takes_base64(field, arguments) {
+            true => OsString::from(decoded(value)),
+            false => value.into(),
+        });
+        if value.is_none() && (!is_flag || rest.peek().is_some_and(|(_, next)| is_said(next))) {
+            value = rest.next().map(|(_, next)| next);
+        }
+        let mut option = OsString::from(format!("--{}", field.name.replace('_', "-")));
+        if let Some(value) = value {
+            option.push("=");
+            option.push(part.map(|part| format!("{part}=")).unwrap_or_default());
+            option.push(match value.to_str().filter(|_| is_file) {
+                Some(file) => values::of_file(field, file).map_err(|error| error.to_string())?,
+                None => value,
+            });
+        }
+        written.push(option);
+    }
+    written.extend(values);
+    Ok(written)
+}
+
+/// Where words like `dhcp_on=True` begin, if nothing else follows them, and only what names the object stands before them.
+fn first_pair(
+    words: &[OsString],
+    call: &Known,
+    arguments: &[(&'static Field, bool)],
+) -> Result<Option<usize>, String> {
+    let own = &arguments[call.keys.len()..];
+    // Such words are its values.
+    if own
+        .iter()
+        .any(|(field, is_position)| *is_position && is_map(field))
+    {
+        return Ok(None);
+    }
+    let path = call.call.operation.as_ref().map_or("", |call| call.path);
+    let of_path = path.matches('{').count();
+    let of_others = own.iter().take_while(|(field, _)| !field.of.is_empty());
+    let names = of_path.max(call.keys.len() + of_others.count());
+    let positions = arguments.iter().filter(|(_, is_position)| *is_position);
+    let positions = positions.count();
+    let plain = plain(words, arguments);
+    let is_pair = |text: &str| {
+        let name = text.split_once('=').map(|(name, _)| name);
+        name.is_some_and(|name| named(name.trim_end_matches('@'), own).is_some())
+    };
+    let Some(first) = plain.iter().position(|(_, text)| is_pair(text)) else {
+        return Ok(None);
+    };
+    // What has no place any more is nobody's text.
+    if first > names && first < positions {
+        return Ok(None);
+    }
+    let strange = plain[first..].iter().find(|(_, text)| !is_pair(text));
+    let Some((_, strange)) = strange else {
+        return Ok(Some(plain[first].0));
+    };
+    let is_name = |name: &str| name.chars().all(|it| it.is_ascii_lowercase() || it == '_');
+    match strange.split_once('=') {
+        Some((name, _)) if is_name(name) => {
+            let known: Vec<&str> = own.iter().map(|(field, _)| field.name).collect();
+            let known = known.join(", ");
+            Err(format!(
+                "`{name}=***`: the call has no `{name}`; it takes {known}"
+            ))
+        }
+        _ => Ok(None),
+    }
+}
+
+/// A word behind everything that the call takes is the option that people mean by it: `partitions create node09 sda 10G`. `@FILE` is a document with
+/// all options, if the call takes one.
+pub(crate) fn with_last(
+    mut words: Vec<OsString>,
+    arguments: &[(&'static Field, bool)],
+    call: &Known,
+) -> Vec<OsString> {
+    let positions = arguments.iter().filter(|(_, is_position)| *is_position);
+    let mut kinds = positions.clone().map(|(field, _)| field.kind.required().0);
+    let has_list = kinds.any(values::is_many);
+    let plain = plain(&words, arguments);
+    let Some((place, text)) = plain.last().copied().filter(|_| !has_list) else {
+        return words;
+    };
+    // `name=value` is an option by itself.
+    let has_pair = plain.iter().any(|(_, text)| text.contains('='));
+    if plain.len() != positions.count() + 1 || has_pair {
+        return words;
+    }
+    let is_size =
+        text.starts_with(|it: char| it.is_ascii_digit()) && text.ends_with(['K', 'M', 'G', 'T']);
+    let is_text = text.contains(char::is_whitespace);
+    let is_ip = text.parse::<IpAddr>().is_ok();
+    let meant = [
+        ("size", is_size),
+        ("ip_address", is_ip),
+        ("ip", is_ip),
+        ("name", call.call.function == "create" && !is_text),
+        ("comment", is_text),
+        ("description", is_text),
+    ];
+    let has = |name: &str| {
+        arguments
+            .iter()
+            .any(|(field, is_position)| field.name == name && !is_position)
+    };
+    let name = meant.iter().find(|(name, is_it)| *is_it && has(name));
+    let option = match name {
+        _ if text.starts_with('@') => takes_options_file(call).then_some("filename"),
+        Some((name, _)) => Some(*name),
+        None => None,
+    };
+    if let Some(option) = option {
+        words[place] = format!("--{}={text}", option.replace('_', "-")).into();
+    }
+    words
+}
+
+/// Whether MAAS wants in base64 what is text here.
+fn takes_base64(field: &Field, arguments: &[(&'static Field, bool)]) -> bool {
+    let encoded = format!("{}_base64", field.name);
+    arguments.iter().any(|(other, _)| other.name == encoded)
+}
+
+fn decoded(value: &str) -> String {
+    // `base64` breaks its lines.
+    let whole: String = value.split_whitespace().collect();
+    let bytes = STANDARD.decode(whole).ok();
+    let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
+    text.unwrap_or_else(|| value.to_owned())
+}
+
+/// The words that belong to no option, with their places.
+fn plain<'a>(words: &'a [OsString], arguments: &[(&'static Field, bool)]) -> Vec<(usize, &'a str)> {
+    let mut plain = Vec::new();
+    let mut rest = words.iter().enumerate();
+    while let Some((place, word)) = rest.next() {
+        let text = word.to_str().unwrap_or_default();
+        if takes_next(text, arguments) {
+            rest.next();
+        } else if !text.starts_with('-') {
+            plain.push((place, text));
+        }
+    }
+    plain
+}
+
+fn is_map(field: &Field) -> bool {
+    matches!(field.kind.required().0, Type::Map(_) | Type::Secrets)
+}
+
+/// The argument that has this name here or in MAAS. `power_parameters_power_id` is the part `power_id` of another one.
+pub(crate) fn named<'a>(
+    name: &'a str,
+    arguments: &[(&'static Field, bool)],
+) -> Option<(&'static Field, Option<&'a str>)> {
+    let fields = || arguments.iter().map(|(field, _)| *field);
+    let whole = fields()
+        .find(|field| field.name == name)
+        .or_else(|| fields().find(|field| field.wire == name));
+    let part = |field: &'static Field| {
+        let part = name.strip_prefix(field.wire)?.strip_prefix('_')?;
+        is_map(field).then_some((field, Some(part)))
+    };
+    whole
+        .map(|field| (field, None))
+        .or_else(|| fields().find_map(part))
+}
+
+/// The argument that somebody means by another name, or by a part of its name that no other has: `--gateway` is `--gateway-ip`.
+fn meant(name: &str, arguments: &[(&'static Field, bool)]) -> Option<&'static Field> {
+    let fields = || arguments.iter().map(|(field, _)| *field);
+    let called = |wanted: &str| fields().find(|field| field.name == wanted);
+    let one = name.strip_suffix('s').unwrap_or(name);
+    let several = format!("{one}s");
+    let mut others = OTHER_OPTIONS
+        .iter()
+        .filter(|(theirs, _)| theirs.contains(&name));
+    let other = others.find_map(|(_, ours)| ours.iter().find_map(|ours| called(ours)));
+    let only = |is_it: &dyn Fn(&str) -> bool| {
+        let mut found =
+            fields().filter(|field| !field.name.starts_with("not_") && is_it(field.name));
+        found.next().filter(|_| found.next().is_none())
+    };
+    let names = [one, &several];
+    called(&several)
+        .or_else(|| called(one))
+        .or(other)
+        .or_else(|| {
+            only(&|field| {
+                names
+                    .iter()
+                    .any(|name| field.starts_with(&format!("{name}_")))
+            })
+        })
+        .or_else(|| {
+            only(&|field| {
+                names
+                    .iter()
+                    .any(|name| format!("_{field}_").contains(&format!("_{name}_")))
+            })
+        })
+}
+
+/// What other programs call the options that all calls have here.
+fn writing(typed: &str, value: Option<&str>) -> Option<String> {
+    match (typed, value) {
+        ("json" | "yaml", None) => Some(format!("--output={typed}")),
+        ("columns" | "fields", Some(columns)) => Some(format!("--output=custom-columns={columns}")),
+        ("format", Some(format)) => Some(format!("--output={format}")),
+        ("sort" | "order_by", Some(column)) => Some(format!("--sort-by={column}")),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::ffi::OsString;
+
+    use crate::api;
+    use crate::api::normalize;
+
+    fn meant(typed: &[&str]) -> Vec<OsString> {
+        let known = api::known::<maas_client::Client>();
+        let typed = typed.iter().map(OsString::from).collect();
+        normalize::meant(typed, &known).ok().unwrap()
+    }
+
+    #[test]
+    fn only_what_can_be_no_text_is_an_option() {
+        for (typed, expected) in [
+            (
+                &["machine", "deploy", "a", "distro_series=jammy"][..],
+                &["machine", "deploy", "a", "--distro-series=jammy"][..],
+            ),
+            (
+                // As `base64` writes it.
+                &[
+                    "machine",
+                    "deploy",
+                    "a",
+                    "user_data=I2Nsb3Vk\nLWNvbmZpZw==\n",
+                ],
+                &["machine", "deploy", "a", "--user-data=#cloud-config"],
+            ),
+            (
+                &[
+                    "machine",
+                    "deploy",
+                    "a",
+                    "--user-data",
+                    "I2Nsb3VkLWNvbmZpZw==",
+                ],
+                &["machine", "deploy", "a", "--user-data=I2Nsb3VkLWNvbmZpZw=="],
+            ),
+            (
+                &["partitions", "create", "a", "sda", "10G"],
+                &["partitions", "create", "a", "sda", "--size=10G"],
+            ),
+            (
+                &["tags", "create", "fast", "on flash"],
+                &["tags", "create", "fast", "--comment=on flash"],
+            ),
+            (
+                &["machine", "get", "a", "b c"],
+                &["machine", "get", "a", "b c"],
+            ),
+            (
+                &["machines", "list", "--state", "ready", "--memory", "8G"],
+                &["machines", "list", "--status=ready", "--min-memory-mib=8G"],
+            ),
+            (
+                &["configuration", "set", "kernel_opts", "name=x"],
+                &["configuration", "set", "kernel_opts", "name=x"],
+            ),
+            (
+                &["tags", "create", "--", "name=x"],
+                &["tags", "create", "--", "name=x"],
+            ),
+            (
+                &["machine", "set-workload-annotations", "a", "system_id=x"],
+                &["machine", "set-workload-annotations", "a", "system_id=x"],
+            ),
+        ] {
+            assert_eq!(meant(typed), expected, "{typed:?}");
+        }
+    }
+}

@@ -1,0 +1,436 @@
+//! What was typed, in the names and the order that the calls have.
+//!
+//! People type dashes or underscores, `read` as in MAAS's own command, and one machine where there are calls of `machine` and of `machines`.
+//! What has a position may be named instead: `--hostname node09`. Values stay as they are.
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+
+use sdk_transport::definition::{Field, Type};
+
+use crate::api::{Calls, Known, aliases, arguments, maas_syntax};
+
+/// Calls that MAAS's own command has elsewhere.
+const OTHER_CALLS: [(&str, &str, &str, &str); 10] = [
+    (
+        "account",
+        "create_authorisation_token",
+        "api_keys",
+        "create",
+    ),
+    (
+        "account",
+        "delete_authorisation_token",
+        "api_keys",
+        "delete",
+    ),
+    ("account", "list_authorisation_tokens", "api_keys", "list"),
+    ("account", "update_token_name", "api_keys", "rename"),
+    ("boot_resources", "import", "boot_resources", "start_import"),
+    (
+        "discoveries",
+        "clear_by_mac_and_ip",
+        "discoveries",
+        "delete",
+    ),
+    ("machines", "release", "machines", "release_many"),
+    ("maas", "get_config", "configuration", "get"),
+    ("maas", "set_config", "configuration", "set"),
+    ("version", "read", "", "version"),
+];
+
+/// Resources that it calls something else, by their letters.
+const OTHER_RESOURCES: [(&str, &str); 21] = [
+    ("account", "cloudaccount"),
+    ("bcachecacheset", "cacheset"),
+    ("config", "configuration"),
+    ("controller", "rackcontroller"),
+    ("disk", "blockdevice"),
+    ("dn", "dnsresource"),
+    ("dnsresourcerecord", "dnsrecord"),
+    ("host", "machine"),
+    ("image", "bootresource"),
+    ("ip", "ipaddresse"),
+    ("key", "sshkey"),
+    ("log", "event"),
+    ("nic", "interface"),
+    ("pcg", "gateway"),
+    ("pod", "vmhost"),
+    ("pool", "resourcepool"),
+    ("profile", "clusterprofile"),
+    ("rack", "rackcontroller"),
+    ("repo", "packagerepository"),
+    ("server", "machine"),
+    ("setting", "configuration"),
+];
+
+/// Why a call cannot be made of what was typed.
+pub(crate) struct Refusal {
+    /// What names the call.
+    pub(crate) call: Vec<OsString>,
+    pub(crate) message: String,
+}
+
+/// The words of the call that was meant.
+pub(crate) fn meant(words: Vec<OsString>, known: &Calls) -> Result<Vec<OsString>, Refusal> {
+    if let Some(word) = words.first()
+        && (word == "login" || word == "logout")
+    {
+        return Err(Refusal {
+            call: Vec::new(),
+            message: "servers are those that `palette-maas login` has stored, or that variables name, such as MAAS_URL and MAAS_API_KEY".to_owned(),
+        });
+    }
+    let (mut meant, call) = renamed(aliases::usual(words, known), known);
+    let Some((call, names)) = call else {
+        return Ok(meant);
+    };
+    let values = meant.split_off(names);
+    let arguments = arguments(call);
+    // Nothing else is looked at then.
+    if asks_for_help(&values, &arguments) {
+        meant.push("--help".into());
+        return Ok(meant);
+    }
+    let values = maas_syntax::with_last(values, &arguments, call);
+    let values = maas_syntax::as_options(values, call, &arguments);
+    match values.and_then(|values| in_order(values, &arguments)) {
+        Ok(values) => meant.extend(values),
+        Err(message) => {
+            return Err(Refusal {
+                call: meant,
+                message,
+            });
+        }
+    }
+    Ok(meant)
+}
+
+/// Whether `--help` ends the line, and is no value.
+fn asks_for_help(words: &[OsString], arguments: &[(&'static Field, bool)]) -> bool {
+    let Some((last, before)) = words.split_last() else {
+        return false;
+    };
+    let before = before.last().and_then(|word| word.to_str());
+    let has_value = before.is_some_and(|word| takes_next(word, arguments));
+    last == "--help" && !has_value
+}
+
+/// The words with the names that the call has here; the call, if there is such a one, and how many words name it.
+pub(crate) fn renamed(
+    mut words: Vec<OsString>,
+    known: &Calls,
+) -> (Vec<OsString>, Option<(&Known, usize)>) {
+    let mut texts = words.iter().map_while(|word| word.to_str());
+    let mut next = || texts.next().unwrap_or_default().replace('-', "_");
+    let (first, second) = (next(), next());
+    let named = Named::find(known, &first, &second);
+    let (resource, call) = (named.resource, named.call);
+    let found = known.get(&*resource).and_then(|calls| calls.get(&*call));
+    let Some(found) = found else {
+        for (word, text) in words.iter_mut().zip([&resource, &call]) {
+            if !text.is_empty() && !text.starts_with('_') {
+                *word = text.replace('_', "-").into();
+            }
+        }
+        return (words, None);
+    };
+    let names = [resource, call].into_iter().filter(|word| !word.is_empty());
+    let names: Vec<OsString> = names.map(|word| word.replace('_', "-").into()).collect();
+    let count = names.len();
+    words.splice(..named.words, names);
+    (words, Some((found, count)))
+}
+
+/// A call by the names that it has here; those of the client itself have no resource.
+struct Named {
+    resource: String,
+    call: String,
+    /// How many words have named it.
+    words: usize,
+}
+
+impl Named {
+    fn find(known: &Calls, resource: &str, call: &str) -> Self {
+        let named = |resource: &str, call: &str, words| Self {
+            resource: resource.to_owned(),
+            call: call.to_owned(),
+            words,
+        };
+        let mut others = OTHER_CALLS.iter();
+        let is_it = |(theirs, its, ..): &&(&str, &str, _, _)| (*theirs, *its) == (resource, call);
+        if let Some((_, _, resource, call)) = others.find(is_it) {
+            return named(resource, call, 2);
+        }
+        let of_client = known.get("");
+        if of_client.is_some_and(|calls| calls.contains_key(resource)) {
+            return named("", resource, 1);
+        }
+        let is_one = !resource.ends_with('s');
+        let like = resources(known, resource);
+        let typed = match call {
+            "read" if is_one => "get",
+            "read" => "list",
+            call => call,
+        };
+        let exact: Vec<_> = like.iter().filter(|name| **name == resource).collect();
+        for typed in [Some(typed), aliases::other_call(typed)]
+            .into_iter()
+            .flatten()
+        {
+            for name in exact.iter().copied().chain(&like) {
+                if let Some(call) = call_of(&known[*name], typed) {
+                    return named(name, call, 2);
+                }
+            }
+            // Users are asked who they are, and devices are nodes.
+            for name in ["", "nodes"] {
+                if let Some(call) = known.get(name).and_then(|calls| call_of(calls, typed))
+                    && !like.is_empty()
+                {
+                    return named(name, call, 2);
+                }
+            }
+        }
+        // `rescue` is the only call that begins so: `rescue-mode`.
+        let begin = format!("{typed}_");
+        let mut longer = like.iter().flat_map(|name| {
+            let calls = known[*name].keys().filter(|call| call.starts_with(&begin));
+            calls.map(move |call| (*name, *call))
+        });
+        if let (false, Some((name, call)), None) = (typed.is_empty(), longer.next(), longer.next())
+        {
+            return named(name, call, 2);
+        }
+        let is_there = like.contains(&resource);
+        let nearest = like.first().copied().filter(|_| !is_there);
+        named(nearest.unwrap_or(resource), typed, 2)
+    }
+}
+
+/// The resources that somebody may mean with `sshkeys`, `node-scripts` or `pod`.
+pub(crate) fn resources<'a>(known: &'a Calls, typed: &str) -> Vec<&'a str> {
+    let typed = letters(typed);
+    let mut others = OTHER_RESOURCES.iter();
+    let other = others.find(|(theirs, _)| *theirs == typed);
+    let short = typed.strip_prefix("node").filter(|short| !short.is_empty());
+    let names = [Some(&*typed), other.map(|(_, ours)| *ours), short];
+    let called = |name: &str| -> Vec<&'a str> {
+        let found = known
+            .keys()
+            .filter(|it| !it.is_empty() && letters(it) == name);
+        found.copied().collect()
+    };
+    let mut found = names.into_iter().flatten().map(called);
+    found.find(|found| !found.is_empty()).unwrap_or_default()
+}
+
+/// A name without what people spell in several ways: `ssh_keys` and `sshkey` are the same.
+pub(crate) fn letters(name: &str) -> String {
+    let name = name.replace('_', "");
+    let one = name.strip_suffix("ies").map(|stem| format!("{stem}y"));
+    one.unwrap_or_else(|| name.trim_end_matches('s').to_owned())
+}
+
+/// The call of this name, or that MAAS knows by it.
+fn call_of(calls: &BTreeMap<&'static str, Known>, typed: &str) -> Option<&'static str> {
+    let is_there = |name: &str| calls.get_key_value(name).map(|(name, _)| *name);
+    let sends = |known: &&Known| {
+        let operation = known.call.operation.as_ref();
+        operation.is_some_and(|operation| operation.op == Some(typed))
+    };
+    is_there(typed)
+        .or_else(|| Some(calls.values().find(sends)?.call.function))
+        .or_else(|| is_there(typed.strip_prefix("get_")?))
+}
+
+/// Puts values that were named into the positions that they have. Without such values everything stays as it is.
+fn in_order(
+    words: Vec<OsString>,
+    arguments: &[(&'static Field, bool)],
+) -> Result<Vec<OsString>, String> {
+    let positions: Vec<&Field> = arguments
+        .iter()
+        .filter(|(_, is_position)| *is_position)
+        .map(|(field, _)| *field)
+        .collect();
+    let mut named: BTreeMap<usize, Vec<OsString>> = BTreeMap::new();
+    let (mut options, mut others) = (Vec::new(), Vec::new());
+    let mut rest = words.iter().cloned();
+    while let Some(word) = rest.next() {
+        let text = word.to_string_lossy();
+        if text == "--" {
+            others.extend(rest.by_ref());
+            break;
+        }
+        let Some(option) = text.strip_prefix('-').filter(|text| !text.is_empty()) else {
+            others.push(word);
+            continue;
+        };
+        let (name, value) = match option.split_once('=') {
+            Some((name, value)) => (name, Some(OsString::from(value))),
+            None => (option, None),
+        };
+        let name = name.trim_start_matches('-').replace('-', "_");
+        match positions.iter().position(|field| field.name == name) {
+            Some(place) => {
+                let value = value.or_else(|| rest.next());
+                named.entry(place).or_default().extend(value);
+            }
+            None => {
+                let has_value = value.is_none() && takes_value(&name, arguments);
+                options.push(word);
+                options.extend(has_value.then(|| rest.next()).flatten());
+            }
+        }
+    }
+    if named.is_empty() {
+        return Ok(words);
+    }
+    let mut others = others.into_iter();
+    let mut values = Vec::new();
+    for (place, field) in positions.iter().enumerate() {
+        match (named.remove(&place), others.next()) {
+            (Some(named), other) => {
+                values.extend(named);
+                others = other
+                    .into_iter()
+                    .chain(others)
+                    .collect::<Vec<_>>()
+                    .into_iter();
+            }
+            (None, Some(other)) => values.push(other),
+            (None, None) => {
+                let name = field.name.to_uppercase();
+                return Err(format!(
+                    "the following required arguments were not provided: <{name}>"
+                ));
+            }
+        }
+    }
+    values.extend(others);
+    options.push("--".into());
+    options.extend(values);
+    Ok(options)
+}
+
+/// Whether this word is an option whose value is the next word.
+pub(crate) fn takes_next(word: &str, arguments: &[(&'static Field, bool)]) -> bool {
+    let option = word.strip_prefix('-').filter(|it| !it.contains('='));
+    option.is_some_and(|option| {
+        let name = option.trim_start_matches('-').replace('-', "_");
+        takes_value(&name, arguments)
+    })
+}
+
+/// Whether the next word belongs to this option.
+fn takes_value(name: &str, arguments: &[(&'static Field, bool)]) -> bool {
+    let is_flag = [
+        "h",
+        "help",
+        "no_headers",
+        "show_secrets",
+        "ignore_not_found",
+    ]
+    .contains(&name);
+    let mut fields = arguments.iter().map(|(field, _)| field);
+    let field = fields.find(|field| field.name == name);
+    !is_flag && field.is_none_or(|field| !matches!(field.kind.required().0, Type::Boolean))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use serde_json::Value;
+
+    use super::*;
+    use crate::api;
+
+    fn recording(name: &str) -> Value {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../tests/recordings")
+            .join(name);
+        serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
+    }
+
+    /// `BlockDevicesHandler` as MAAS's own command has it: `block-devices`.
+    fn dashed(handler: &str) -> String {
+        let name = handler.trim_end_matches("Handler");
+        let letters = name.char_indices().flat_map(|(place, letter)| {
+            let is_word = letter.is_uppercase() && name[..place].ends_with(char::is_lowercase);
+            let dash = is_word.then_some('-');
+            dash.into_iter().chain(letter.to_lowercase())
+        });
+        letters.collect()
+    }
+
+    #[test]
+    fn commands_of_maas_are_understood() {
+        let but = [
+            // What was removed long ago.
+            "network connect-macs: none",
+            "network delete: none",
+            "network disconnect-macs: none",
+            "network update: none",
+            "networks create: none",
+            // The content is `files read`.
+            "files get: file.get",
+            // Names are whole here.
+            "dnsresource update: name",
+            "dnsresource update: domain",
+            "dnsresources create: name",
+            "dnsresources create: domain",
+            "dnsresource-records create: name",
+            "dnsresource-records create: domain",
+            // MAAS wants other ones than it says.
+            "device set-workload-annotations: key",
+            "machine set-workload-annotations: key",
+            "machine mount-special: mount_option",
+            "ipaddresses reserve: ip_address",
+            "rack-controllers power-parameters: id",
+            // It is `--mac-address`.
+            "discoveries clear-by-mac-and-ip: mac",
+            // They are always in the answer.
+            "subnet statistics: include_ranges",
+            "subnet statistics: include_suggestions",
+        ];
+        let known = api::known::<maas_client::Client>();
+        let parameters = recording("parameters-3.7.3.json");
+        let parameters = parameters["calls"].as_array().unwrap();
+        let mut strange = Vec::new();
+        for described in recording("endpoints-3.7.3.json").as_array().unwrap() {
+            let text = |name: &str| described[name].as_str().unwrap_or_default();
+            let (resource, action) = (dashed(text("resource")), text("action").replace('_', "-"));
+            let path = text("path").trim_start_matches("/MAAS/api/2.0/");
+            let typed = format!("{resource} {action}");
+            let words = vec![resource.into(), action.into()];
+            let Some((found, _)) = renamed(words, &known).1 else {
+                strange.push(format!("{typed}: none"));
+                continue;
+            };
+            if let Some(operation) = &found.call.operation
+                && (operation.op.unwrap_or_default() != text("op")
+                    || operation.method != text("method"))
+            {
+                strange.push(format!("{typed}: {}", found.call.name));
+            }
+            let arguments = arguments(found);
+            let is_it = |call: &&Value| {
+                call["path"] == path
+                    && call["method"] == described["method"]
+                    && call["op"].as_str().unwrap_or_default() == text("op")
+            };
+            let call = parameters.iter().find(is_it);
+            let names = call.and_then(|call| call["parameters"].as_array());
+            for parameter in names.into_iter().flatten() {
+                let name = parameter["name"].as_str().unwrap();
+                if parameter["in"] != "path" && maas_syntax::named(name, &arguments).is_none() {
+                    strange.push(format!("{typed}: {name}"));
+                }
+            }
+        }
+        strange.retain(|it| !but.contains(&&**it));
+        assert_eq!(strange, Vec::<String>::new());
+    }
+}

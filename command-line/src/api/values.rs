@@ -1,0 +1,341 @@
+//! Values of arguments, as they are typed.
+
+use std::ffi::OsString;
+
+use bytes::Bytes;
+use jiff::{SignedDuration, Span, SpanRelativeTo};
+use lifecycle_core::spec::SecretSource;
+use lifecycle_driver::document::{decode, read_tree};
+use lifecycle_driver::gateway::read_secret;
+use sdk_transport::definition::{Field, Give, Type};
+use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
+use sdk_transport::redact::MASK;
+use sdk_transport::{Error, input};
+use serde_json::{Map, Value, json};
+
+use crate::api::file_arguments;
+use crate::input::secret_arguments::rejected;
+
+/// Maximum size of a file whose bytes are sent unchanged. Images are streamed and have no limit.
+const MAX_CONTENT_BYTES: usize = 256 << 20;
+
+/// Whether an argument can be given several times.
+pub(crate) fn is_many(kind: &Type) -> bool {
+    matches!(
+        kind,
+        Type::List(_) | Type::CommaList | Type::Map(_) | Type::Secrets
+    )
+}
+
+/// What stands for a value in the help.
+pub(crate) fn placeholder(field: &Field) -> String {
+    match field.kind.required().0 {
+        Type::Boolean => "true|false".to_owned(),
+        _ if !field.of.is_empty() => field.name.to_uppercase(),
+        Type::Integer | Type::Count | Type::Number => "NUMBER".to_owned(),
+        Type::Duration | Type::Wait => "TIME".to_owned(),
+        Type::Secret => format!("{} (env:NAME|@FILE)", field.name.to_uppercase()),
+        Type::Bytes => "TEXT|@FILE".to_owned(),
+        Type::Map(_) | Type::Secrets => "NAME=VALUE".to_owned(),
+        Type::Json if field.written.is_some() => "TEXT|@FILE".to_owned(),
+        Type::Json | Type::Record(_) | Type::OneOf(_) => "JSON|@FILE".to_owned(),
+        Type::Text if file_arguments::has_files(field) => "TEXT|@FILE".to_owned(),
+        _ => field.name.to_uppercase(),
+    }
+}
+
+/// The value that a call gets.
+pub(crate) fn read(field: &Field, texts: &[&str]) -> Result<Value, Error> {
+    let kind = field.kind.required().0;
+    let named = |error: Error| {
+        let message = format!("--{}: {}", field.name.replace('_', "-"), error.message());
+        let named = Error::invalid_input("").with_lines(message.lines());
+        match error.hint() {
+            Some(hint) => named.with_hint(hint),
+            None => named,
+        }
+    };
+    let has_files = file_arguments::has_files(field);
+    if has_files {
+        texts
+            .iter()
+            .try_for_each(|text| file_arguments::check(text))
+            .map_err(named)?;
+    }
+    // Objects may be named where MAAS wants their numbers.
+    let kind = match kind {
+        Type::Integer | Type::Count if !field.of.is_empty() => &Type::Key,
+        Type::List(Type::Integer | Type::Count) if !field.of.is_empty() => &Type::List(&Type::Key),
+        kind => kind,
+    };
+    match kind {
+        // Neither names nor choices have commas.
+        Type::List(element)
+            if is_name(element) && texts.iter().any(|text| is_several(field, text)) =>
+        {
+            let names = texts.iter().flat_map(|text| text.split(',')).map(str::trim);
+            names
+                .filter(|name| !name.is_empty())
+                .map(|name| one(element, name))
+                .collect()
+        }
+        Type::List(element) if is_name(element) => {
+            let names = texts.iter().map(|text| lines(text));
+            let names = names
+                .collect::<Result<Vec<_>, _>>()
+                .map(|names| names.concat());
+            names.and_then(|names| names.iter().map(|name| one(element, name)).collect())
+        }
+        Type::List(element) => several(element, texts),
+        Type::CommaList => Ok(json!(texts)),
+        Type::Map(element) => pairs(element, texts),
+        Type::Secrets => pairs(&Type::Secrets, texts),
+        // What the server takes as text in a grammar of its own: `007` is no 7.
+        Type::Json if field.written.is_some() => {
+            texts.last().map_or(Ok(Value::Null), |text| written(text))
+        }
+        // MAAS writes those of its events in capitals.
+        Type::Text if field.name == "level" => Ok(json!(
+            texts.last().copied().unwrap_or_default().to_uppercase()
+        )),
+        Type::Text if has_files => text_of(texts.last().copied().unwrap_or_default()),
+        Type::Integer | Type::Count if field.name.ends_with("size") => {
+            let text = texts.last().copied().unwrap_or_default();
+            in_bytes(text).map_or_else(|| one(kind, text), |size| Ok(json!(size)))
+        }
+        Type::Integer | Type::Count if field.name.ends_with("_mib") => {
+            let text = texts.last().copied().unwrap_or_default();
+            in_mebibytes(text).map_or_else(|| one(kind, text), |size| Ok(json!(size)))
+        }
+        kind => one(kind, texts.last().copied().unwrap_or_default()),
+    }
+    .map_err(named)
+}
+
+/// Whether `ready,deployed` are several values of this argument.
+fn is_several(field: &Field, text: &str) -> bool {
+    let is_choice = matches!(field.kind.required().0, Type::List(Type::Choice(_)));
+    (is_choice || !field.of.is_empty()) && text.contains(',') && !text.starts_with('@')
+}
+
+/// `8G` where MiB are counted.
+fn in_mebibytes(text: &str) -> Option<u64> {
+    let text = text.trim_end_matches(['B', 'b']).trim_end_matches('i');
+    let unit = text.chars().last()?.to_ascii_uppercase();
+    let power = "MGT".find(unit)?;
+    let number: u64 = text[..text.len() - 1].trim().parse().ok()?;
+    number.checked_mul(1024_u64.checked_pow(u32::try_from(power).ok()?)?)
+}
+
+/// `20G` as MAAS reads it: 20·10⁹ bytes.
+fn in_bytes(text: &str) -> Option<u64> {
+    let unit = text.chars().last()?.to_ascii_uppercase();
+    let power = "KMGTPE".find(unit)? + 1;
+    let number: u64 = text[..text.len() - 1].parse().ok()?;
+    number.checked_mul(1000_u64.checked_pow(u32::try_from(power).ok()?)?)
+}
+
+fn is_name(kind: &Type) -> bool {
+    matches!(kind.required().0, Type::Text | Type::Key | Type::Choice(_))
+}
+
+/// A name, or those that stand in the lines of `@FILE`; `@-` is standard input.
+fn lines(text: &str) -> Result<Vec<String>, Error> {
+    let Some(file) = text.strip_prefix('@') else {
+        return Ok(vec![text.to_owned()]);
+    };
+    let text = decode(&bytes(file, MAX_FILE_BYTES)?, file)?;
+    let lines = text.lines().map(str::trim);
+    let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+    Ok(lines.map(str::to_owned).collect())
+}
+
+/// Objects, each by itself or several as one list, as `describe -o json` writes them.
+fn several(element: &Type, texts: &[&str]) -> Result<Value, Error> {
+    let mut values = Vec::new();
+    for text in texts {
+        match one(element, text)? {
+            Value::Array(several) => values.extend(several),
+            value => values.push(value),
+        }
+    }
+    Ok(values.into())
+}
+
+/// `NAME=VALUE` as often as it takes, or all at once as JSON.
+fn pairs(element: &Type, texts: &[&str]) -> Result<Value, Error> {
+    if let [text] = texts
+        && text.starts_with(['{', '@'])
+    {
+        return structured(text);
+    }
+    let pairs = texts.iter().map(|text| {
+        let holds_secrets = matches!(element, Type::Secrets);
+        // In `power_pass:a=b`, the `=` is part of the password.
+        let pair = text
+            .split_once('=')
+            .filter(|(name, _)| !holds_secrets || !name.contains([':', ' ']));
+        let (name, value) = pair.ok_or_else(|| {
+            let shown = match rejected(text) {
+                shown if holds_secrets && shown == *text => MASK.to_owned(),
+                shown => shown,
+            };
+            Error::invalid_input(format!("`{shown}` is no NAME=VALUE"))
+        })?;
+        let value = match element {
+            Type::Secrets if value.starts_with("env:") || value.starts_with('@') => secret(value)?,
+            Type::Secrets => json!(value),
+            element => one(element, value)?,
+        };
+        Ok((name.to_owned(), value))
+    });
+    pairs.collect::<Result<Map<_, _>, _>>().map(Value::Object)
+}
+
+fn one(kind: &Type, text: &str) -> Result<Value, Error> {
+    let number = || {
+        serde_json::from_str::<Value>(text)
+            .ok()
+            .filter(Value::is_number)
+            .ok_or_else(|| Error::invalid_input(format!("`{text}` is no number")))
+    };
+    match kind.required().0 {
+        Type::Boolean => match text.to_ascii_lowercase().as_str() {
+            "true" | "yes" | "on" | "1" => Ok(json!(true)),
+            "false" | "no" | "off" | "0" => Ok(json!(false)),
+            _ => Err(Error::invalid_input(format!(
+                "`{text}` is neither true nor false"
+            ))),
+        },
+        Type::Integer | Type::Count | Type::Number => number(),
+        Type::Key => Ok(number().unwrap_or_else(|_| json!(text))),
+        Type::Duration => seconds(text),
+        Type::Wait if text.starts_with('{') => structured(text),
+        Type::Wait => Ok(json!({ "timeout": seconds(text)? })),
+        Type::Secret => secret(text),
+        Type::Bytes => match text.strip_prefix('@') {
+            Some(file) => {
+                let bytes = bytes(file, MAX_CONTENT_BYTES)?;
+                // Neither a kernel nor cloud-init know a script that begins with a byte order mark.
+                let text = bytes.strip_prefix(b"\xef\xbb\xbf");
+                let text = text
+                    .filter(|text| text.starts_with(b"#"))
+                    .map(<[u8]>::to_vec);
+                Ok(Bytes::from(text.unwrap_or(bytes))
+                    .give()
+                    .unwrap_or_default())
+            }
+            None => Ok(json!(text)),
+        },
+        Type::Json | Type::Record(_) | Type::OneOf(_) | Type::Map(_) => structured(text),
+        _ => Ok(json!(text)),
+    }
+}
+
+/// Text as it was typed, or that of a file.
+fn text_of(text: &str) -> Result<Value, Error> {
+    Ok(match text.strip_prefix('@') {
+        Some(file) => json!(decode(&bytes(file, MAX_FILE_BYTES)?, file)?.trim_end_matches('\n')),
+        None => json!(text),
+    })
+}
+
+/// The same; `[a, b]` has several values.
+fn written(text: &str) -> Result<Value, Error> {
+    let list = Some(text).filter(|text| text.starts_with('[') && text.ends_with(']'));
+    let list = list.and_then(|text| read_tree(text).ok()?.to_json().as_array().cloned());
+    Ok(match list {
+        Some(values) if values.len() > 1 => json!(values),
+        _ => text_of(text)?,
+    })
+}
+
+/// `90`, `30s`, `2h 15m`, `3d`.
+fn seconds(text: &str) -> Result<Value, Error> {
+    if let Ok(seconds) = text.parse::<f64>() {
+        return Ok(json!(seconds));
+    }
+    let duration = duration(text).ok_or_else(|| {
+        Error::invalid_input(format!("`{text}` is no time")).with_hint("write `90s`, `30m` or `2h`")
+    })?;
+    Ok(json!(duration.as_secs_f64()))
+}
+
+/// `30s`, `2h 15m`, `3d`. A day has 24 hours.
+pub(crate) fn duration(text: &str) -> Option<SignedDuration> {
+    let span: Span = text.parse().ok()?;
+    span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()
+}
+
+/// A secret by its place: arguments are seen by everybody who can list processes.
+fn secret(text: &str) -> Result<Value, Error> {
+    let source = if let Some(name) = text.strip_prefix("env:") {
+        SecretSource::Env(name.to_owned())
+    } else if let Some(file) = text.strip_prefix('@') {
+        SecretSource::File(file.to_owned())
+    } else {
+        return Err(Error::invalid_input(
+            "a secret on the command line is seen by all users of this machine",
+        )
+        .with_hint("write `env:NAME` for a variable, or `@FILE`"));
+    };
+    Ok(json!(read_secret("the secret", &source)?.expose()))
+}
+
+fn bytes(file: &str, limit: usize) -> Result<Vec<u8>, Error> {
+    let read = match file {
+        "-" => read_stream(std::io::stdin(), limit),
+        file => read_at_most(file, limit),
+    };
+    read.map_err(|error| Error::invalid_input(format!("cannot read {file}: {error}")))
+}
+
+/// What stands for the content of a file, also where text is wanted.
+pub(crate) fn of_file(field: &Field, file: &str) -> Result<OsString, Error> {
+    let kind = field.kind.required().0;
+    let is_text = is_name(kind) && !is_many(kind);
+    Ok(if is_text {
+        let text = decode(&bytes(file, MAX_FILE_BYTES)?, file)?;
+        text.trim_end_matches('\n').into()
+    } else {
+        format!("@{file}").into()
+    })
+}
+
+/// The options in a document. What is not said there, or is nothing, is left out.
+pub(crate) fn options_in(
+    file: &str,
+    arguments: &[(&'static Field, bool)],
+) -> Result<Map<String, Value>, Error> {
+    let file = file.strip_prefix('@').unwrap_or(file);
+    let Value::Object(options) = structured(&format!("@{file}"))? else {
+        return Err(Error::invalid_input(format!("{file} has no options")));
+    };
+    let mut given = Map::new();
+    // What this version has no name for stands in `extra`.
+    let is_said =
+        |name: &str, value: &Value| !value.is_null() && (name != "extra" || *value != json!({}));
+    for (name, value) in options
+        .into_iter()
+        .filter(|(name, value)| is_said(name, value))
+    {
+        let mut fields = arguments.iter().map(|(field, _)| field);
+        let Some(field) = fields.find(|field| field.name == name || field.wire == name) else {
+            let known: Vec<_> = arguments.iter().map(|(field, _)| field.name).collect();
+            let unknown = input::unknown(&name, &known);
+            let message = format!("{file}: {}", unknown.message());
+            return Err(Error::invalid_input(message).with_hint(unknown.hint().unwrap_or_default()));
+        };
+        given.insert(field.name.to_owned(), value);
+    }
+    Ok(given)
+}
+
+/// JSON or YAML, written here or in a file.
+fn structured(text: &str) -> Result<Value, Error> {
+    let text = match text.strip_prefix('@') {
+        Some(file) => decode(&bytes(file, MAX_FILE_BYTES)?, file)?,
+        None => text.to_owned(),
+    };
+    Ok(read_tree(&text)?.to_json())
+}

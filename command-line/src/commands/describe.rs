@@ -1,0 +1,54 @@
+//! The document of what runs, and the kubeconfig of a cluster.
+
+use std::path::Path;
+
+use lifecycle_driver::any::{AnyDriver, Described};
+use lifecycle_driver::stored_file::{self, Readers};
+use sdk_transport::Error;
+
+use crate::context::backend::Through;
+use crate::input::documents::named;
+use crate::output::format::Format;
+use crate::session::{Session, Stop};
+
+pub(crate) async fn describe(session: &Session, name: &str, through: &Through) -> Result<(), Stop> {
+    let (name, document) = named(name)?;
+    let name = &*name;
+    let describe = async |driver: &AnyDriver| {
+        Ok(match driver {
+            AnyDriver::Pools(driver) => Described::Pools(Box::new(driver.describe(name).await?)),
+            driver => Described::Cluster(Box::new(driver.describe(name).await?)),
+        })
+    };
+    let (_, described) = session
+        .named(through, (name, document.as_ref()), describe)
+        .await?;
+    match session.output.format {
+        None | Some(Format::Table) => session.output.data(Format::Yaml, &described),
+        Some(Format::Name) => session.output.text(name),
+        Some(format) => session.output.data(format, &described),
+    }
+}
+
+pub(crate) async fn kubeconfig(
+    session: &Session,
+    name: &str,
+    file: Option<&Path>,
+    through: &Through,
+) -> Result<(), Stop> {
+    let (name, document) = named(name)?;
+    let driver = session.driver(through, document.as_ref())?;
+    let kubeconfig = driver.kubeconfig(&name).await?;
+    let Some(file) = file else {
+        return session.output.text(kubeconfig.expose());
+    };
+    let written = stored_file::replace(file, kubeconfig.expose().as_bytes(), Readers::Owner);
+    written.map_err(|error| {
+        Error::invalid_input(format!("cannot write {}: {error}", file.display()))
+    })?;
+    say!(
+        "Wrote {}: `kubectl --kubeconfig {0}` takes it",
+        file.display()
+    );
+    Ok(())
+}

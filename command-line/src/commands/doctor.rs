@@ -1,0 +1,77 @@
+//! Whether the servers answer as this program expects: each call that it reads with is made once. Nothing is changed.
+
+use lifecycle_driver::doctor::{Calls, Made, NEWEST_MAAS, OLDEST_MAAS, read_maas, read_palette};
+use sdk_transport::Error;
+use serde_json::{Value, json};
+
+use crate::context::targets::address;
+use crate::session::{Session, Stop};
+
+const COLUMNS: &str = "SERVER:.server,CALL:.call,MS:.took_ms,ANSWER:.answer,MESSAGE:.message,+CODE:.code,+NEW-FIELDS:.new_fields";
+
+pub(crate) async fn run(session: &Session) -> Result<(), Stop> {
+    let servers = session.servers()?;
+    let (mut rows, mut failed) = (Vec::new(), 0);
+    if servers.has_maas() {
+        let maas = servers.maas()?;
+        say!("Asking MAAS {} …", address(maas.base_url()));
+        let mut calls = Calls::new(|_| ());
+        let version = read_maas(&maas, &mut calls).await;
+        if let Some(version) = version.filter(|it| !(OLDEST_MAAS..=NEWEST_MAAS).contains(it)) {
+            say!("{}", untried(version));
+        }
+        failed += calls.failed();
+        rows.extend(calls.made.iter().map(|made| row("MAAS", made)));
+    }
+    if servers.has_palette() {
+        let palette = servers.palette()?;
+        say!("Asking Palette {} …", address(palette.base_url()));
+        let mut calls = Calls::new(|_| ());
+        read_palette(&palette, None, &mut calls).await;
+        failed += calls.failed();
+        rows.extend(calls.made.iter().map(|made| row("Palette", made)));
+    }
+    let count = rows.len();
+    if count == 0 {
+        let error = Error::invalid_input("neither MAAS nor Palette is named");
+        let hint =
+            "`palette-maas login` stores servers, the variables MAAS_URL and PALETTE_URL name them";
+        return Err(error.with_hint(hint).into());
+    }
+    let written = session.output.list(COLUMNS, rows);
+    if failed == 0 {
+        say!("All {count} calls were answered as expected.");
+        return written;
+    }
+    say!("{failed} of {count} calls were not answered as expected.");
+    match written {
+        Err(Stop::Failed(error)) => Err(error.into()),
+        _ => Err(Stop::Exit(1)),
+    }
+}
+
+fn untried((major, minor): (u32, u32)) -> String {
+    let ((first, second), (third, fourth)) = (OLDEST_MAAS, NEWEST_MAAS);
+    format!(
+        "MAAS {major}.{minor} has not been tried with this program, which knows {first}.{second} to {third}.{fourth}"
+    )
+}
+
+fn row(server: &str, made: &Made) -> Value {
+    let error = made.error.as_ref();
+    let answer = match (error, made.unknown.is_empty()) {
+        (Some(_), _) => "failed",
+        (None, true) => "ok",
+        (None, false) => "ok, with new fields",
+    };
+    json!({
+        "server": server,
+        "call": made.name,
+        "took_ms": made.took.as_millis(),
+        "ok": error.is_none(),
+        "answer": answer,
+        "code": error.map(Error::code),
+        "message": error.map(ToString::to_string),
+        "new_fields": made.unknown,
+    })
+}

@@ -1,0 +1,173 @@
+//! Which machines are nodes of which cluster, as Palette says.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use futures_util::future::{join_all, try_join_all};
+use maas_client::Machine;
+use palette_client::{ClusterFilter, ClusterState, ClusterSummary, MachineFilter, MachineState};
+use sdk_transport::{Error, ErrorKind};
+
+use super::groups::Group;
+use super::warn;
+use crate::context::servers::Servers;
+
+/// Machines are listed without their clusters if Palette takes longer.
+const PATIENCE: Duration = Duration::from_secs(60);
+
+/// A node of a cluster.
+#[derive(Clone, Debug)]
+pub(super) struct ClusterNode {
+    pub(super) cluster: String,
+    pub(super) pool: String,
+    addresses: Vec<String>,
+}
+
+/// What is known of clusters.
+#[derive(Debug, Default)]
+pub(super) struct Clusters {
+    /// The names of all clusters on MAAS; `None` if there is no Palette that says them.
+    pub(super) names: Option<Vec<String>>,
+    /// The groups of all clusters and their pools, also of those without machines.
+    pub(super) groups: Vec<Group>,
+    /// By host name, which machines in different domains can share.
+    nodes: BTreeMap<String, Vec<ClusterNode>>,
+}
+
+impl Clusters {
+    /// Asks Palette, if it is among the servers. What cannot be read is left out, with a warning.
+    pub(super) async fn find(servers: &Servers) -> Self {
+        if !servers.has_palette() {
+            return Self::default();
+        }
+        let silent = || format!("Palette has not answered within {} s", PATIENCE.as_secs());
+        let why = match tokio::time::timeout(PATIENCE, Self::ask(servers)).await {
+            Ok(Ok(clusters)) => return clusters,
+            Ok(Err(error)) => error.to_string(),
+            Err(_) => silent(),
+        };
+        warn(&format!("no clusters are listed: {why}"));
+        Self::default()
+    }
+
+    async fn ask(servers: &Servers) -> Result<Self, Error> {
+        let palette = servers.palette()?;
+        let found = palette.clusters().list(&ClusterFilter::default());
+        let found = found.collect_all().await?;
+        for error in found.unreadable() {
+            warn(&format!("a cluster is left out: {error}"));
+        }
+        let on_maas: Vec<ClusterSummary> = found.into_iter().filter(is_on_maas).collect();
+        let pools = join_all(on_maas.iter().map(|cluster| pools(&palette, cluster))).await;
+        let mut clusters = Self::default();
+        let mut names = Vec::new();
+        for (cluster, pools) in on_maas.into_iter().zip(pools) {
+            let name = cluster.metadata.name;
+            clusters.groups.push(Group::cluster(&name));
+            match pools {
+                Ok(pools) => clusters.add(&name, pools),
+                Err(error) => warn(&format!("the nodes of {name} are not known: {error}")),
+            }
+            names.push(name);
+        }
+        clusters.names = Some(names);
+        Ok(clusters)
+    }
+
+    fn add(&mut self, cluster: &str, pools: Vec<Pool>) {
+        for Pool { name, machines } in pools {
+            self.groups.push(Group::node_pool(cluster, &name));
+            for (host, addresses) in machines {
+                self.nodes.entry(host).or_default().push(ClusterNode {
+                    cluster: cluster.to_owned(),
+                    pool: name.clone(),
+                    addresses,
+                });
+            }
+        }
+    }
+
+    /// The node that runs on a machine: one with its host name, and with one of its addresses if both have any.
+    pub(super) fn node_on(&self, machine: &Machine) -> Option<&ClusterNode> {
+        let is_on = |node: &&ClusterNode| {
+            let mut addresses = node.addresses.iter();
+            node.addresses.is_empty()
+                || machine.ip_addresses.is_empty()
+                || addresses.any(|address| machine.ip_addresses.contains(address))
+        };
+        self.nodes.get(&machine.hostname)?.iter().find(is_on)
+    }
+
+    #[cfg(test)]
+    pub(super) fn of(cluster: &str, pool: &str, machines: &[(&str, &str)]) -> Self {
+        let machines = machines.iter();
+        let machines =
+            machines.map(|(host, address)| ((*host).to_owned(), vec![(*address).to_owned()]));
+        let pool = Pool {
+            name: pool.to_owned(),
+            machines: machines.collect(),
+        };
+        let mut clusters = Self::default();
+        clusters.groups.push(Group::cluster(cluster));
+        clusters.add(cluster, vec![pool]);
+        clusters
+    }
+}
+
+/// A pool with the host names and addresses of its machines.
+struct Pool {
+    name: String,
+    machines: Vec<(String, Vec<String>)>,
+}
+
+fn is_on_maas(cluster: &ClusterSummary) -> bool {
+    let config = cluster.spec.cloud_config.as_ref();
+    cluster.status.state != Some(ClusterState::Deleted)
+        && config.is_some_and(|it| it.cloud_type.eq_ignore_ascii_case("maas"))
+}
+
+async fn pools(
+    palette: &palette_client::Client,
+    cluster: &ClusterSummary,
+) -> Result<Vec<Pool>, Error> {
+    // One that was created a moment ago has no pools yet.
+    let is_young = matches!(cluster.status.state, Some(ClusterState::Pending) | None);
+    let config = cluster.spec.cloud_config.as_ref();
+    let Some(config) = config.filter(|_| !is_young) else {
+        return Ok(Vec::new());
+    };
+    let config = palette.cloud_config(&config.uid);
+    let pools = config.node_pools().await?.into_iter().map(|pool| {
+        let machines = config
+            .node_pool(&pool.name)
+            .machines(&MachineFilter::default());
+        async move {
+            let machines = match machines.collect_all().await {
+                // A pool can vanish between two requests.
+                Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
+                machines => machines?.complete()?,
+            };
+            let machines = machines.into_iter().filter(is_there).map(host);
+            Ok(Pool {
+                name: pool.name,
+                machines: machines.collect(),
+            })
+        }
+    });
+    try_join_all(pools).await
+}
+
+/// Whether the machine still is the cluster's.
+fn is_there(machine: &palette_client::Machine) -> bool {
+    machine.status.instance_state != Some(MachineState::Deleted)
+}
+
+fn host(machine: palette_client::Machine) -> (String, Vec<String>) {
+    let name = match machine.spec.hostname {
+        name if name.is_empty() => machine.metadata.name,
+        name => name,
+    };
+    let addresses = machine.status.addresses.into_iter();
+    let host = name.split('.').next().unwrap_or_default();
+    (host.to_owned(), addresses.map(|it| it.address).collect())
+}

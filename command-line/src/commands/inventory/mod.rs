@@ -1,0 +1,236 @@
+//! Machines as Ansible's inventory.
+
+mod clusters;
+mod groups;
+mod host;
+mod jinja;
+mod pool_membership;
+mod selection;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use clap::{Args, ValueEnum};
+use futures_util::future::join3;
+use maas_client::Machine;
+use sdk_transport::List;
+use serde_json::{Map, Value, json};
+
+use crate::output::as_commands;
+use crate::output::format::Format;
+use crate::session::{Session, Stop};
+use clusters::Clusters;
+use groups::SharedNames;
+use host::Host;
+use jinja::is_template;
+use selection::{Names, Selection};
+
+/// What people see of each machine.
+const COLUMNS: &str = "NAME:.name,ADDRESS:.ansible_host,USER:.ansible_user,IMAGE:.maas_image,ZONE:.maas_zone,POOL:.maas_pool,CLUSTER:.cluster,+MACHINE-POOLS:.machine_pools,+OWNER:.maas_owner,+TAGS:.maas_tags,+FQDN:.maas_fqdn";
+
+#[derive(Args, Debug)]
+pub(crate) struct InventoryArguments {
+    /// All groups and machines; this is what happens anyway
+    #[arg(long, conflicts_with = "host")]
+    list: bool,
+    /// The variables of one machine
+    #[arg(long, value_name = "NAME")]
+    host: Option<String>,
+    /// What machines are called [default: their host names, and full names where two have the same]
+    #[arg(long, value_name = "KIND")]
+    names: Option<HostNames>,
+    /// The user that Ansible logs in as on all machines [default: that of the image, where it is known]
+    #[arg(long, value_name = "NAME")]
+    user: Option<String>,
+    #[command(flatten)]
+    selection: Selection,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum HostNames {
+    /// Host names; full names where two machines have the same
+    Hostname,
+    /// With the domain
+    Fqdn,
+}
+
+pub(crate) async fn run(session: &Session, arguments: InventoryArguments) -> Result<(), Stop> {
+    let format = session.output.format.filter(|format| format.is_data());
+    let format = format.unwrap_or(Format::Json);
+    if let Some(host) = &arguments.host {
+        let variables = variables_of(session, &arguments, host).await?;
+        return write(session, format, variables);
+    }
+    let servers = session.servers()?;
+    let maas = servers.maas()?;
+    let (list, filter) = (maas.machines(), arguments.selection.filter());
+    let (names, clusters, machines) = join3(
+        Names::ask(&maas),
+        Clusters::find(&servers),
+        list.list(&filter),
+    )
+    .await;
+    let names = names?;
+    arguments.selection.check(&names, &clusters)?;
+    let mut machines = readable(machines?);
+    pool_membership::drop_false_claims(&maas, &mut machines).await?;
+    let hosts = machines.iter().map(|machine| Host {
+        machine,
+        node: clusters.node_on(machine),
+    });
+    let is_wanted = |host: &Host| {
+        let cluster = host.node.map(|node| &*node.cluster);
+        arguments.selection.has_cluster(cluster)
+    };
+    let hosts: Vec<Host> = hosts.filter(is_wanted).collect();
+    let shared = SharedNames::among(names.groups().chain(clusters.groups.iter().cloned()));
+    let called = Called::among(&machines, arguments.names);
+    let user = arguments.user.as_deref();
+    match session.output.format {
+        Some(Format::Name) => {
+            let names = hosts.iter().map(|host| called.name(host.machine));
+            let names: BTreeSet<&str> = names.collect();
+            session.output.lines(names.into_iter().map(str::to_owned))
+        }
+        Some(Format::Table | Format::Wide | Format::Csv | Format::CustomColumns) => {
+            let rows = hosts.iter().map(|host| {
+                let mut row = host.variables(user);
+                row["name"] = called.name(host.machine).into();
+                row
+            });
+            session.output.list(COLUMNS, rows.collect())
+        }
+        _ => write(session, format, inventory(&hosts, &called, &shared, user)),
+    }
+}
+
+/// Writes data for Ansible, with every template marked as unsafe.
+fn write(session: &Session, format: Format, data: Value) -> Result<(), Stop> {
+    match format {
+        Format::Yaml => session.output.text(&jinja::marked_yaml(data)?),
+        _ => session.output.data(format, &jinja::marked_json(data)),
+    }
+}
+
+/// The variables of one machine; none if there is no such machine, as Ansible expects it.
+async fn variables_of(
+    session: &Session,
+    arguments: &InventoryArguments,
+    host: &str,
+) -> Result<Value, Stop> {
+    let servers = session.servers()?;
+    let hostname = host.split('.').next().unwrap_or_default();
+    let filter = arguments.selection.filter().hostname([hostname]);
+    let maas = servers.maas()?;
+    let mut machines = readable(maas.machines().list(&filter).await?);
+    pool_membership::drop_false_claims(&maas, &mut machines).await?;
+    let called = Called::among(&machines, arguments.names);
+    let is_meant = |machine: &&Machine| called.name(machine) == host || machine.fqdn == host;
+    let Some(machine) = machines.iter().find(is_meant) else {
+        return Ok(json!({}));
+    };
+    let clusters = match lifecycle_driver::pools::owner_of(machine) {
+        // A machine of machine pools is no node of a cluster in Palette.
+        Some(_) => Clusters::default(),
+        None => Clusters::find(&servers).await,
+    };
+    let node = clusters.node_on(machine);
+    Ok(Host { machine, node }.variables(arguments.user.as_deref()))
+}
+
+/// The machines that can be read, with a warning for each other one.
+fn readable(machines: List<Machine>) -> Vec<Machine> {
+    for error in machines.unreadable() {
+        warn(&format!("a machine is left out: {error}"));
+    }
+    let mut machines = machines.into_items();
+    // A hostname is a key in the inventory, and keys cannot be marked as unsafe.
+    machines.retain(|machine| {
+        let is_template = is_template(&machine.hostname) || is_template(&machine.fqdn);
+        if is_template {
+            warn(&format!(
+                "skipping {}: Ansible would evaluate its hostname",
+                machine.system_id
+            ));
+        }
+        !is_template
+    });
+    machines
+}
+
+/// What machines are called.
+struct Called {
+    kind: Option<HostNames>,
+    /// Host names that several machines have, in different domains.
+    shared: BTreeSet<String>,
+}
+
+impl Called {
+    fn among(machines: &[Machine], kind: Option<HostNames>) -> Self {
+        let mut seen = BTreeSet::new();
+        let again = machines.iter().filter(|it| !seen.insert(&it.hostname));
+        let shared = again.map(|machine| machine.hostname.clone()).collect();
+        Self { kind, shared }
+    }
+
+    fn name<'a>(&self, machine: &'a Machine) -> &'a str {
+        if self.kind == Some(HostNames::Fqdn) || self.shared.contains(&machine.hostname) {
+            &machine.fqdn
+        } else {
+            &machine.hostname
+        }
+    }
+}
+
+fn inventory(hosts: &[Host], called: &Called, shared: &SharedNames, user: Option<&str>) -> Value {
+    let mut groups: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let mut variables = Map::new();
+    for host in hosts {
+        let name = called.name(host.machine);
+        for group in host.groups() {
+            groups.entry(shared.name(&group)).or_default().push(name);
+        }
+        variables.insert(name.to_owned(), host.variables(user));
+    }
+    let names: Vec<&String> = variables.keys().collect();
+    let mut inventory = json!({ "all": { "hosts": names }, "_meta": { "hostvars": variables } });
+    for (group, hosts) in groups {
+        inventory[group] = json!({ "hosts": hosts });
+    }
+    inventory
+}
+
+/// Says in one line what is missing in the inventory; the rest of it is written all the same.
+fn warn(trouble: &str) {
+    say!("Warning: {}", as_commands(trouble).replace('\n', " "));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn machines_of_one_name_are_told_apart_by_domain_and_address() {
+        let machine = |domain: &str, address: &str| -> Machine {
+            let fields = json!({
+                "system_id": domain, "hostname": "node01", "fqdn": format!("node01.{domain}"),
+                "zone": {"id": 1, "name": "zone-a"}, "tag_names": ["a.b"], "ip_addresses": [address],
+            });
+            serde_json::from_value(fields).unwrap()
+        };
+        let machines = [machine("lab", "10.0.0.1"), machine("home", "10.9.0.1")];
+        let clusters = Clusters::of("edge-lab", "workers", &[("node01", "10.9.0.1")]);
+        let hosts = machines.each_ref().map(|machine| Host {
+            machine,
+            node: clusters.node_on(machine),
+        });
+        let called = Called::among(&machines, None);
+        let shared = SharedNames::among([]);
+        let inventory = inventory(&hosts, &called, &shared, None);
+        let both = json!(["node01.lab", "node01.home"]);
+        assert_eq!(inventory["tag_a_b"]["hosts"], both);
+        let nodes = &inventory["cluster_edge_lab_workers"]["hosts"];
+        assert_eq!(*nodes, json!(["node01.home"]));
+        let variables = &inventory["_meta"]["hostvars"]["node01.lab"];
+        assert_eq!(variables["maas_zone"], "zone-a");
+    }
+}

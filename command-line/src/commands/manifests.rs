@@ -1,0 +1,103 @@
+//! Clusters as manifests for Cluster API, and back.
+
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::tree::Positions;
+use lifecycle_driver::ClusterFile;
+use lifecycle_driver::manifests::{Manifests, Options, check, document_of, objects_of};
+use sdk_transport::Error;
+use serde_json::json;
+
+use crate::args::ManifestsArguments;
+use crate::input::documents::{named, text_of, warn};
+use crate::output::format::Format;
+use crate::session::{Session, Stop};
+
+pub(crate) async fn run(session: &Session, arguments: ManifestsArguments) -> Result<(), Stop> {
+    if arguments.read {
+        return read(session, &arguments);
+    }
+    let file = arguments.file.display().to_string();
+    let (name, document) = named(&file)?;
+    let cluster = match &document {
+        Some(document) => document
+            .cluster()
+            .map_err(|error| error.with_hint("only clusters become manifests for Cluster API"))?,
+        None => {
+            let driver = session.servers()?.driver()?;
+            ClusterFile {
+                document: driver.describe_for_cluster_api(&name).await?,
+                positions: Positions::default(),
+                warnings: Vec::new(),
+            }
+        }
+    };
+    let mut options = Options::new();
+    options.namespace = arguments.namespace;
+    if let Some(earlier) = &arguments.earlier {
+        let (text, file) = text_of(earlier)?;
+        options = options.earlier(objects_of(&text, &file)?);
+    }
+    let manifests = Manifests::of(&cluster, &cluster.positions, &file, &options);
+    let manifests = manifests.map_err(|error| lacking(&cluster, &file).unwrap_or(error))?;
+    warn(&file, manifests.warnings.iter().cloned());
+    if arguments.check {
+        let maas = session.servers()?.maas()?;
+        let found = check(&maas, &cluster, &cluster.positions).await;
+        say_lines!("{}", found.to_string().trim_end());
+        if !found.is_ok() {
+            return Err(Stop::Exit(1));
+        }
+    }
+    match session.output.format {
+        None | Some(Format::Table | Format::Yaml) => session.output.text(&manifests.yaml),
+        Some(Format::Name) => session.output.text(&cluster.name),
+        // As `kubectl` takes several objects in JSON.
+        Some(format) => {
+            let list = json!({"apiVersion": "v1", "kind": "List", "items": manifests.objects});
+            session.output.data(format, &list)
+        }
+    }
+}
+
+/// One line for everything that the profile of a document for Palette says, and Cluster API has to be told.
+fn lacking(cluster: &ClusterDocument, file: &str) -> Option<Error> {
+    let has_image = cluster
+        .image
+        .as_ref()
+        .is_some_and(|image| !image.is_empty());
+    let fields = [
+        (
+            has_image,
+            "`image: custom/u-2204-0-k-1335-0` (one in MAAS with containerd, kubelet and kubeadm)",
+        ),
+        (
+            cluster.kubernetes_version.is_some(),
+            "`kubernetes_version: \"1.33.5\"` (the one in that image)",
+        ),
+        (
+            !cluster.addons.is_empty(),
+            "`addons: [calico.yaml]` (a network plugin beside the document, unless you install one)",
+        ),
+    ];
+    if fields[0].0 && fields[1].0 {
+        return None;
+    }
+    let missing = fields.iter().filter(|(is_there, _)| !is_there);
+    let missing: Vec<&str> = missing.map(|(_, field)| *field).collect();
+    let message = format!("{file} lacks what a profile has in Palette");
+    let hint = format!("for Cluster API add {}", missing.join(", "));
+    Some(Error::invalid_input(message).with_hint(hint))
+}
+
+fn read(session: &Session, arguments: &ManifestsArguments) -> Result<(), Stop> {
+    let (text, file) = text_of(&arguments.file)?;
+    let (document, warnings) = document_of(&text, &file)?;
+    warn(&file, warnings.into_iter());
+    let format = session
+        .output
+        .format
+        .filter(|format| *format != Format::Table);
+    session
+        .output
+        .data(format.unwrap_or(Format::Yaml), &document)
+}

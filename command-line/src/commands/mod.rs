@@ -1,0 +1,20 @@
+//! The subcommands, except for the generated `maas` and `palette` commands in [`crate::api`].
+
+pub(crate) mod apply;
+pub(crate) mod completion;
+pub(crate) mod delete;
+pub(crate) mod describe;
+pub(crate) mod doctor;
+pub(crate) mod gateway;
+pub(crate) mod init;
+pub(crate) mod inventory;
+pub(crate) mod login;
+pub(crate) mod manifests;
+pub(crate) mod plan;
+pub(crate) mod pools;
+pub(crate) mod repair;
+pub(crate) mod scale;
+pub(crate) mod service;
+pub(crate) mod simulate;
+pub(crate) mod status;
+pub(crate) mod twin;

@@ -1,0 +1,124 @@
+//! Servers that do not answer any more are brought back.
+
+use std::net::SocketAddr;
+
+use clap::Args;
+use clap::builder::NonEmptyStringValueParser;
+use lifecycle_core::spec::Repair;
+use lifecycle_driver::any::AnyDriver;
+use lifecycle_driver::pools::{PoolDriver, RepairOptions, Servers};
+use sdk_transport::{Error, ErrorKind};
+
+use crate::commands::service::seconds;
+use crate::context::backend::Through;
+use crate::input::documents::named;
+use crate::metrics;
+use crate::output::confirm;
+use crate::output::progress::{Telling, follow};
+use crate::session::{Session, Stop};
+
+#[derive(Args, Debug)]
+pub(crate) struct RepairArguments {
+    /// The document of machine pools, a cluster whose workers are meant, or the host name of one server
+    #[arg(value_parser = NonEmptyStringValueParser::new())]
+    name: String,
+    /// Repair this server now, whatever it answers, by its host name; as often as there are servers
+    #[arg(long, value_name = "NAME")]
+    machine: Vec<String>,
+    /// Without a document that says it: restart servers after so much silence, such as `10m`
+    #[arg(long, value_name = "TIME", value_parser = seconds)]
+    restart_after: Option<u32>,
+    /// In the same way, cut their power after a longer time
+    #[arg(long, value_name = "TIME", value_parser = seconds)]
+    power_cycle_after: Option<u32>,
+    /// Do what labels on nodes ask for, also without a document that allows it
+    #[arg(long)]
+    on_request: bool,
+    /// Go on until Ctrl-C: nobody is asked, and only what the document allows is done
+    #[arg(long, conflicts_with_all = ["machine", "dry_run"])]
+    watch: bool,
+    /// With `--watch`: serve /metrics for Prometheus and /healthz there, such as 127.0.0.1:9090
+    #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::address)]
+    listen: Option<SocketAddr>,
+    /// Only show which servers do not answer, and what comes next
+    #[arg(long)]
+    dry_run: bool,
+    /// Do not ask first
+    #[arg(short, long)]
+    yes: bool,
+    #[command(flatten)]
+    pub(crate) telling: Telling,
+    #[command(flatten)]
+    through: Through,
+}
+
+/// The servers among which one of machine pools is that has this host name; nothing if none has.
+async fn around(session: &Session, hostname: &str) -> Result<Option<Servers>, Error> {
+    // Whoever only reaches a cluster has no key of MAAS.
+    let Ok(maas) = session.servers().and_then(|it| it.maas()) else {
+        return Ok(None);
+    };
+    match PoolDriver::new(maas).servers_around(hostname).await {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        servers => servers.map(Some),
+    }
+}
+
+pub(crate) async fn run(session: &Session, arguments: RepairArguments) -> Result<(), Stop> {
+    if let Some(address) = arguments.listen {
+        session.listen(address).await?;
+    }
+    let (name, document) = named(&arguments.name)?;
+    let document = document.as_ref();
+    let mut options = RepairOptions::new().machines(arguments.machine);
+    options.watch = arguments.watch;
+    let mut allowed = Repair::new();
+    allowed.restart_after_s = arguments.restart_after;
+    allowed.power_cycle_after_s = arguments.power_cycle_after;
+    options.allowed = (allowed != Repair::new() || arguments.on_request).then_some(allowed);
+    let found = match document {
+        Some(_) => None,
+        None => around(session, &name).await?,
+    };
+    let (servers, preview) = if let Some(servers) = found {
+        options.machines.push(name);
+        let preview = servers.preview_repair(&options).await?;
+        (servers, preview)
+    } else {
+        let look = async |driver: &AnyDriver| {
+            let servers = driver.servers(&name, document)?;
+            servers.preview_repair(&options).await
+        };
+        let named = session.named(&arguments.through, (&name, document), look);
+        let (driver, preview) =
+            named.await.map_err(|error| {
+                match (error.kind(), document) {
+            (ErrorKind::NotFound, None) if options.machines.is_empty() => error.with_hint(format!(
+                "if that is a worker of a cluster: `palette-maas repair CLUSTER --machine {name}`"
+            )),
+            _ => error,
+        }
+            })?;
+        if let Some(metrics) = session.metrics() {
+            metrics.count(&driver, &name);
+        }
+        (driver.servers(&name, document)?, preview)
+    };
+    if arguments.dry_run {
+        return session.output.value(&preview.name, &preview);
+    }
+    if !options.watch {
+        say_lines!("{}", session.output.words(&preview).trim_end());
+        session.record_printed(&preview.warnings);
+    }
+    // What the document allows needs no further word.
+    if !options.machines.is_empty() && !arguments.yes {
+        let names = options.machines.join(", ");
+        confirm(&format!(
+            "Restart {names}, and cut the power if that does not help?"
+        ))
+        .await?;
+    }
+    let repaired = follow(session, servers.repair(&options)).await?;
+    session.output.value(&repaired.name, &repaired)
+}

@@ -1,0 +1,191 @@
+//! Servers are restarted or tested in turns.
+
+use std::collections::BTreeMap;
+
+use clap::builder::NonEmptyStringValueParser;
+use clap::{ArgGroup, Args};
+use lifecycle_driver::PLAN_CHANGED;
+use lifecycle_driver::any::AnyDriver;
+use lifecycle_driver::pools::{Servers, ServiceOptions};
+use sdk_transport::Error;
+
+use crate::api::values::duration;
+use crate::commands::pools::run_for;
+use crate::context::backend::Through;
+use crate::context::targets::Site;
+use crate::input::documents::named;
+use crate::input::plan_file::PlanFile;
+use crate::output::confirm_now;
+use crate::output::hints::of_call;
+use crate::output::progress::{Telling, follow};
+use crate::output::results::is_for_people;
+use crate::session::{Session, Stop};
+
+#[derive(Args, Debug)]
+#[command(group(ArgGroup::new("what").required(true).args(["reboot", "test"])))]
+pub(crate) struct ServiceArguments {
+    /// The document of machine pools, or a cluster whose workers are meant
+    #[arg(value_name = "FILE|CLUSTER", value_parser = NonEmptyStringValueParser::new())]
+    name: String,
+    /// Restart the servers
+    #[arg(long, alias = "restart")]
+    reboot: bool,
+    /// Run this testing script of MAAS on them, by its name or a tag; as often as there are scripts
+    #[arg(long, value_name = "SCRIPT")]
+    test: Vec<String>,
+    /// What a script takes, such as `firmware-r740.version=2.19`
+    #[arg(long, value_name = "SCRIPT.NAME=VALUE", requires = "test", value_parser = parameter)]
+    parameter: Vec<(String, String, String)>,
+    /// Only the servers of this pool; as often as there are pools
+    #[arg(long, value_name = "NAME")]
+    pool: Vec<String>,
+    /// So many servers may be away at the same time, with those that are locked or in maintenance
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..))]
+    max_parallel: u32,
+    /// The pause after each server, such as `10m`
+    #[arg(long, value_name = "TIME", value_parser = seconds, default_value = "0s")]
+    between: u32,
+    /// Only servers that have not passed the tests for this time, such as `30d`
+    #[arg(long, value_name = "TIME", value_parser = seconds, requires = "test")]
+    older_than: Option<u32>,
+    /// Run this before a server is taken out of service; it finds MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID
+    #[arg(long, value_name = "COMMAND")]
+    before: Option<String>,
+    /// Run this in the same way once it is in service again
+    #[arg(long, value_name = "COMMAND")]
+    after: Option<String>,
+    /// Run this in the same way to have a drained server shut down that MAAS cannot ask, such as `ssh "$MACHINE_NAME" sudo poweroff`
+    #[arg(long, value_name = "COMMAND")]
+    shut_down: Option<String>,
+    /// Let servers lose their power while their systems run, where MAAS cannot have these shut down and `--shut-down` does not
+    #[arg(long)]
+    allow_power_cut: bool,
+    /// Only show what would be done; `-o json` writes it for `--plan`
+    #[arg(long)]
+    dry_run: bool,
+    #[command(flatten)]
+    plan: PlanFile,
+    /// Do not ask first
+    #[arg(short, long)]
+    yes: bool,
+    #[command(flatten)]
+    pub(crate) telling: Telling,
+    #[command(flatten)]
+    through: Through,
+}
+
+fn parameter(text: &str) -> Result<(String, String, String), String> {
+    let parts = text.split_once('=').and_then(|(name, value)| {
+        let (script, name) = name.rsplit_once('.')?;
+        Some((script.to_owned(), name.to_owned(), value.to_owned()))
+    });
+    parts.ok_or_else(|| "write it like `firmware-r740.version=2.19`".to_owned())
+}
+
+pub(crate) fn seconds(text: &str) -> Result<u32, String> {
+    let seconds = duration(text).and_then(|it| u32::try_from(it.as_secs()).ok());
+    seconds.ok_or_else(|| "write it like `90s`, `10m`, `2h` or `30d`".to_owned())
+}
+
+impl ServiceArguments {
+    /// Servers that this command can have shut down.
+    fn asking(&self, servers: Servers) -> Servers {
+        match self.shut_down.clone() {
+            Some(command) => servers.shut_down(move |machine| run_for(command.clone(), machine)),
+            None => servers,
+        }
+    }
+
+    fn options(&self) -> ServiceOptions {
+        let mut options = ServiceOptions::new().tests(self.test.clone());
+        for (script, name, value) in &self.parameter {
+            let values: &mut BTreeMap<_, _> = options.parameters.entry(script.clone()).or_default();
+            values.insert(name.clone(), value.clone());
+        }
+        options.pools.clone_from(&self.pool);
+        options.max_parallel = Some(self.max_parallel);
+        options.between_s = self.between;
+        options.older_than_s = self.older_than;
+        options.allow_power_cut = self.allow_power_cut;
+        options
+    }
+}
+
+/// Where the servers are, and the cluster whose workers they are.
+async fn site_of(
+    session: &Session,
+    through: &Through,
+    driver: &AnyDriver,
+    name: &str,
+) -> Result<Site, Error> {
+    let mut site = Site::default();
+    site.add(session, through, driver, None)?;
+    if let AnyDriver::Clusters(driver) = driver {
+        // It is known as far as this key may see it.
+        site.add_project(driver.place_of(name).await.ok().flatten());
+    }
+    Ok(site)
+}
+
+pub(crate) async fn run(session: &Session, arguments: ServiceArguments) -> Result<(), Stop> {
+    let (name, document) = named(&arguments.name)?;
+    let (through, options) = (&arguments.through, arguments.options());
+    let document = document.as_ref();
+    let preview = async |driver: &AnyDriver| {
+        let servers = arguments.asking(driver.servers(&name, document)?);
+        servers.preview_service(&options).await
+    };
+    let (driver, preview) = session.named(through, (&name, document), preview).await?;
+    let site = site_of(session, through, &driver, &name).await?;
+    let mut servers = arguments.asking(driver.servers(&name, document)?);
+    if let Some(command) = arguments.before.clone() {
+        servers = servers.before_service(move |machine| run_for(command.clone(), machine));
+    }
+    if let Some(command) = arguments.after.clone() {
+        servers = servers.after_service(move |machine| run_for(command.clone(), machine));
+    }
+    if arguments.dry_run {
+        if is_for_people(session) {
+            session.output.text(&site.heading())?;
+        }
+        session.output.value(&preview.name, &preview)?;
+        return match preview.feasible() {
+            true => Ok(()),
+            false => Err(Stop::Exit(1)),
+        };
+    }
+    say!("{}", site.heading());
+    if let Some(plans) = arguments.plan.read(&[&name])? {
+        let servers = plans.iter().fold(servers, Servers::agreed);
+        let serviced = follow(session, servers.service(&options)).await?;
+        return session.output.value(&serviced.name, &serviced);
+    }
+    let (mut preview, mut is_again) = (preview, false);
+    loop {
+        let text = session.output.words(&preview);
+        session.record_printed(&preview.warnings);
+        let named = ["max_parallel", "shut_down", "allow_power_cut"];
+        say_lines!("{}", of_call(text.trim_end(), &named));
+        if !preview.feasible() {
+            return Err(Stop::Exit(1));
+        }
+        let asks = !arguments.yes && !preview.machines.is_empty();
+        let agreement = preview.agreement.iter().filter(|_| asks);
+        let agreed = agreement.fold(servers.clone(), Servers::agreed);
+        if asks {
+            let question = format!("Service these servers {site}?");
+            confirm_now(&question, is_again).await?;
+        }
+        match follow(session, agreed.service(&options)).await {
+            Err(error) if asks && error.code() == PLAN_CHANGED => {
+                say_lines!("✗ {error}\n\nThis is how it is now.");
+                preview = servers.preview_service(&options).await?;
+                is_again = true;
+            }
+            serviced => {
+                let serviced = serviced?;
+                return session.output.value(&serviced.name, &serviced);
+            }
+        }
+    }
+}

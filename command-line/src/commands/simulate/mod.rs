@@ -1,0 +1,238 @@
+//! Simulated servers for a shell.
+
+mod background;
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use clap::Args;
+use clap::error::ContextKind;
+use lifecycle_driver::stored_file::{self, Readers};
+use sdk_transport::list_size::ListSize;
+use sdk_transport::{Error, Limits};
+use serde_json::json;
+use testbed::maas::SavedRegion;
+use testbed::{Testbed, TestbedError};
+use url::{Host, Url};
+
+use crate::context::servers::{Servers, VARIABLES, environment};
+use crate::output::Output;
+use crate::output::shell::Shell;
+use crate::session::{Session, Stop};
+use background::Starting;
+
+#[derive(Args, Debug)]
+pub(crate) struct SimulateArguments {
+    /// Simulated seconds per second
+    #[arg(
+        long,
+        default_value_t = 1.0,
+        value_name = "N",
+        allow_negative_numbers = true
+    )]
+    speed: f64,
+    /// Port on 127.0.0.1; 0 takes any free one
+    #[arg(long, default_value_t = 0)]
+    port: u16,
+    /// Seed of everything random
+    #[arg(long, default_value_t = 0)]
+    seed: u64,
+    /// So many machines, at most 25000: copies of the recorded ones fill the region up
+    #[arg(long, default_value_t = 0, value_name = "COUNT")]
+    machines: usize,
+    /// Begin with the region that `twin save` has written
+    #[arg(long, value_name = "FILE")]
+    like: Option<PathBuf>,
+    /// Serve HTTPS with a certificate of its own authority
+    #[arg(long)]
+    tls: bool,
+    /// The shell that reads the variables
+    #[arg(long, value_enum, default_value_t = Shell::usual())]
+    pub(crate) shell: Shell,
+    /// Go on in the background, until `simulate --stop`
+    #[arg(long, conflicts_with = "stop")]
+    background: bool,
+    /// Stop the servers that MAAS_URL or PALETTE_URL names
+    #[arg(long)]
+    pub(crate) stop: bool,
+    /// Where servers in the background write their `Answer`
+    #[arg(long, hide = true)]
+    answer: Option<PathBuf>,
+}
+
+/// Maximum size of a region snapshot.
+const MAX_SNAPSHOT_BYTES: usize = 1 << 30;
+
+/// The names and values that lead to servers.
+type Variables = Vec<(String, String)>;
+
+/// Where servers in the background are, or why they do not start.
+type Answer = Result<Variables, String>;
+
+/// Writes the first line, after which a shell knows no servers: whatever ends the start, `eval` never leaves it with those that it had before.
+pub(crate) fn forget_servers(output: &Output, shell: Shell) -> Result<(), Stop> {
+    output.text(&shell.forget(&VARIABLES, "PALETTE_MAAS_PROFILE"))
+}
+
+/// Whether servers were to be started by what cannot be understood.
+pub(crate) fn is_meant(words: &[OsString], error: &clap::Error) -> bool {
+    let is_there = |wanted: &str| words.iter().any(|word| word == wanted);
+    let similar = error.get(ContextKind::SuggestedSubcommand);
+    let is_similar = similar.is_some_and(|names| names.to_string().contains("simulate"));
+    error.use_stderr() && (is_there("simulate") || is_similar) && !is_there("--stop")
+}
+
+pub(crate) async fn run(session: &Session, arguments: SimulateArguments) -> Result<(), Stop> {
+    if arguments.stop {
+        return stop().await;
+    }
+    if arguments.background {
+        return begin(session, &arguments).await;
+    }
+    let started = start(&arguments).await;
+    if let Some(file) = &arguments.answer {
+        let answer: Answer = match &started {
+            Ok((_, variables)) => Ok(variables.clone()),
+            Err(error) => Err(error.to_string()),
+        };
+        let written =
+            stored_file::replace(file, json!(answer).to_string().as_bytes(), Readers::Owner);
+        written.map_err(|error| Error::invalid_input(format!("nobody waits: {error}")))?;
+    }
+    let (testbed, variables) = started?;
+    let end = "Ctrl-C or `palette-maas simulate --stop` ends the servers";
+    session
+        .output
+        .text(&lines(arguments.shell, &variables, end))?;
+    testbed.asked_to_stop().await;
+    testbed.stop().await;
+    Ok(())
+}
+
+async fn start(arguments: &SimulateArguments) -> Result<(Testbed, Variables), Error> {
+    let mut builder = Testbed::builder()
+        .port(arguments.port)
+        .speed(arguments.speed)
+        .seed(arguments.seed)
+        .machines(arguments.machines)
+        .healthy(true);
+    if arguments.tls {
+        builder = builder.tls();
+    }
+    if let Some(file) = &arguments.like {
+        builder = builder.like_saved(region(file)?);
+    }
+    let failed = |error: TestbedError| Error::invalid_input(error.to_string());
+    let testbed = builder.start().await.map_err(failed)?;
+    let variables = testbed.environment().map_err(failed)?.into_iter();
+    let variables = variables.map(|(name, value)| (name.to_owned(), value));
+    Ok((testbed, variables.collect()))
+}
+
+/// What a shell reads, and a comment.
+fn lines(shell: Shell, variables: &Variables, comment: &str) -> String {
+    let set = |(name, value): &(String, String)| shell.set(name, value) + "\n";
+    let lines: String = variables.iter().map(set).collect();
+    format!("{lines}{} {comment}", shell.comment())
+}
+
+/// What `twin save` has written.
+fn region(file: &Path) -> Result<SavedRegion, Error> {
+    let unreadable = |why: String| {
+        let message = format!("cannot read {}: {why}", file.display());
+        Error::invalid_input(message)
+    };
+    let text = sdk_transport::file::read_at_most(file, MAX_SNAPSHOT_BYTES);
+    let text = text.map_err(|error| unreadable(error.to_string()))?;
+    // A snapshot consists of lists from MAAS, so it has their limits.
+    let check = |text: &[u8], elements| {
+        let checked = ListSize::default().add_page(text, elements, false, &Limits::default());
+        checked.map_err(|error| unreadable(error.message().to_owned()))
+    };
+    check(&text, 0)?;
+    let region = SavedRegion::read(&text).map_err(|error| match error {
+        TestbedError::NewerRegion(_) => unreadable(error.to_string()),
+        error => {
+            unreadable(error.to_string()).with_hint("`palette-maas twin save FILE` writes one")
+        }
+    })?;
+    region
+        .lists()
+        .try_for_each(|(_, objects)| check(&[], objects.len()))?;
+    Ok(region)
+}
+
+/// Starts this program again, and leaves it running once it has said where its servers are.
+async fn begin(session: &Session, arguments: &SimulateArguments) -> Result<(), Stop> {
+    let Some((program, first)) = session.program.split_first() else {
+        return Err(Error::invalid_input("nobody knows how this program starts").into());
+    };
+    let failed = |why: String| Error::invalid_input(format!("the servers do not start: {why}"));
+    let folder = tempfile::tempdir().map_err(|error| failed(error.to_string()))?;
+    let file = folder.path().join("answer.json");
+    let numbers = [
+        format!("--speed={}", arguments.speed),
+        format!("--port={}", arguments.port),
+        format!("--seed={}", arguments.seed),
+        format!("--machines={}", arguments.machines),
+    ];
+    let mut words = first.to_vec();
+    words.extend(["simulate".into(), "--answer".into(), file.clone().into()]);
+    words.extend(numbers.map(OsString::from));
+    words.extend(arguments.tls.then(|| "--tls".into()));
+    if let Some(like) = &arguments.like {
+        words.extend(["--like".into(), like.into()]);
+    }
+    let mut servers = Starting::new(program, &words).map_err(|error| failed(error.to_string()))?;
+    let answer: Answer = loop {
+        let has_ended = servers.has_ended();
+        match std::fs::read(&file).map(|text| serde_json::from_slice(&text)) {
+            Ok(Ok(answer)) => break answer,
+            _ if has_ended => break Err("they were stopped".to_owned()),
+            _ => tokio::time::sleep(Duration::from_millis(5)).await,
+        }
+    };
+    let variables = answer.map_err(failed)?;
+    servers.leave();
+    let end = "`palette-maas simulate --stop` ends the servers";
+    session
+        .output
+        .text(&lines(arguments.shell, &variables, end))
+}
+
+async fn stop() -> Result<(), Stop> {
+    let urls = ["PALETTE_URL", "MAAS_URL"];
+    let url = urls.iter().find_map(|name| environment(name));
+    let url = url.ok_or_else(|| {
+        Error::invalid_input("nothing says which servers")
+            .with_hint("set the variables that `palette-maas simulate` has printed")
+    })?;
+    let server = Url::parse(url.trim()).ok().filter(is_here);
+    let mut server = server.ok_or_else(|| {
+        Error::invalid_input(format!("{url} names no simulated servers"))
+            .with_hint("set the variables that `palette-maas simulate` has printed")
+    })?;
+    // Both are behind one port, whose controls ask for no key.
+    server.set_path("");
+    let variables = [
+        ("PALETTE_URL", server.as_str()),
+        ("PALETTE_API_KEY", "none"),
+    ];
+    let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let palette = Servers::of(variables.into()).palette()?.tenant();
+    palette
+        .call(http::Method::POST, "/_testbed/stop", &[], None)
+        .await?;
+    Ok(())
+}
+
+/// Simulated servers are on this machine only.
+fn is_here(url: &Url) -> bool {
+    match url.host() {
+        Some(Host::Ipv4(address)) => address.is_loopback(),
+        Some(Host::Ipv6(address)) => address.is_loopback(),
+        Some(Host::Domain(name)) => name == "localhost",
+        None => false,
+    }
+}

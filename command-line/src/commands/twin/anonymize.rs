@@ -1,0 +1,637 @@
+//! A region without anything that a person wrote or that names its hardware.
+//!
+//! The tables say what may stay. What they do not mention, such as a field of a later MAAS, is left out.
+
+use std::collections::BTreeMap;
+
+use lifecycle_driver::pools;
+use serde_json::{Map, Value, json};
+use testbed::maas::{SavedObject, SavedRegion};
+
+use super::generic_names::{self, is_kernel};
+use super::name_agent;
+use super::pseudonyms::Aliases;
+
+/// What may stay of a value. Anything else becomes nothing.
+enum Keep {
+    /// A number, true or false.
+    Plain,
+    /// One of these words; the first one in place of any other.
+    Word(&'static [&'static str]),
+    /// Another name, the same for all of this kind that are called so. Names that every region has stay.
+    Name(&'static str),
+    /// The id of a node, as another one.
+    SystemId,
+    /// An address, at the same place of another network.
+    Address,
+    /// A network, as another one of its size.
+    Network,
+    /// A MAC address, as another one.
+    Mac,
+    /// A UUID, as another one.
+    Uuid,
+    /// The system and the series of a public image; another name for others.
+    Image,
+    /// Architectures and kernels.
+    Kernels,
+    /// Where the system finds a disk or a partition: the number of the partition.
+    DevicePath,
+    /// What is noted on machines of machine pools, with other names.
+    Notes,
+    /// Text of people, as none.
+    Empty,
+    /// The number of another object, of which some lists show more.
+    Id,
+    Each(&'static Keep),
+    Fields(&'static [(&'static str, Keep)]),
+}
+
+use Keep::{
+    Address, DevicePath, Each, Empty, Fields, Id, Image, Kernels, Mac, Name, Network, Notes, Plain,
+    SystemId, Uuid, Word,
+};
+
+const REFERENCE: Keep = Fields(&[("id", Plain)]);
+
+const FILE_SYSTEM: Keep = Fields(&[
+    ("fstype", Word(&generic_names::FILE_SYSTEMS)),
+    ("mount_point", Word(&generic_names::MOUNT_POINTS)),
+    ("uuid", Uuid),
+]);
+
+const PARTITION: Keep = Fields(&[
+    ("bootable", Plain),
+    ("filesystem", FILE_SYSTEM),
+    ("id", Plain),
+    ("path", DevicePath),
+    ("size", Plain),
+    ("uuid", Uuid),
+]);
+
+const DISK: Keep = Fields(&[
+    ("block_size", Plain),
+    ("filesystem", FILE_SYSTEM),
+    ("id", Plain),
+    ("id_path", DevicePath),
+    ("name", Name("disk")),
+    ("numa_node", Plain),
+    ("partition_table_type", Word(&["GPT", "MBR"])),
+    ("partitions", Each(&PARTITION)),
+    ("size", Plain),
+    ("tags", Each(&Name("disk-tag"))),
+]);
+
+const INTERFACE: Keep = Fields(&[
+    (
+        "discovered",
+        Each(&Fields(&[("ip_address", Address), ("subnet", REFERENCE)])),
+    ),
+    ("enabled", Plain),
+    ("id", Plain),
+    ("interface_speed", Plain),
+    ("link_connected", Plain),
+    ("link_speed", Plain),
+    (
+        "links",
+        Each(&Fields(&[
+            ("id", Plain),
+            ("ip_address", Address),
+            ("mode", Word(&["link_up", "auto", "dhcp", "static"])),
+            ("subnet", REFERENCE),
+        ])),
+    ),
+    ("mac_address", Mac),
+    ("name", Name("nic")),
+    ("numa_node", Plain),
+    (
+        "params",
+        Fields(&[
+            ("bond_mode", Word(&generic_names::BOND_MODES)),
+            ("mtu", Plain),
+        ]),
+    ),
+    ("parents", Each(&Name("nic"))),
+    ("sriov_max_vf", Plain),
+    ("tags", Each(&Name("nic-tag"))),
+    ("type", Word(&["physical", "bond", "bridge", "vlan"])),
+    ("vlan", REFERENCE),
+]);
+
+/// Machines, devices and controllers.
+const NODE: &[(&str, Keep)] = &[
+    ("architecture", Kernels),
+    ("bios_boot_method", Word(&generic_names::BOOT_METHODS)),
+    ("boot_disk", REFERENCE),
+    ("boot_interface", REFERENCE),
+    ("commissioning_status", Plain),
+    ("cpu_count", Plain),
+    ("cpu_speed", Plain),
+    ("cpu_test_status", Plain),
+    ("description", Empty),
+    ("disable_ipv4", Plain),
+    ("distro_series", Name("image")),
+    ("domain", REFERENCE),
+    ("enable_hw_sync", Plain),
+    ("ephemeral_deploy", Plain),
+    ("hostname", Name("node")),
+    ("hwe_kernel", Kernels),
+    ("interface_set", Each(&INTERFACE)),
+    ("interface_test_status", Plain),
+    ("locked", Plain),
+    ("memory", Plain),
+    ("memory_test_status", Plain),
+    ("min_hwe_kernel", Kernels),
+    ("netboot", Plain),
+    ("network_test_status", Plain),
+    ("node_type", Plain),
+    (
+        "numanode_set",
+        Each(&Fields(&[
+            ("cores", Each(&Plain)),
+            (
+                "hugepages_set",
+                Each(&Fields(&[("page_size", Plain), ("total", Plain)])),
+            ),
+            ("index", Plain),
+            ("memory", Plain),
+        ])),
+    ),
+    ("osystem", Name("system")),
+    ("other_test_status", Plain),
+    ("owner", Name("user")),
+    ("owner_data", Notes),
+    ("physicalblockdevice_set", Each(&DISK)),
+    ("pool", REFERENCE),
+    ("power_state", Word(&["unknown", "on", "off", "error"])),
+    ("power_type", Word(&generic_names::POWER_TYPES)),
+    ("status", Plain),
+    ("storage_test_status", Plain),
+    ("swap_size", Plain),
+    ("system_id", SystemId),
+    ("tag_names", Each(&Name("tag"))),
+    ("testing_status", Plain),
+    ("zone", REFERENCE),
+];
+
+/// The lists of a region, with what may stay of their objects.
+const LISTS: &[(&str, &[(&str, Keep)])] = &[
+    (
+        "boot-resources/",
+        &[
+            ("architecture", Kernels),
+            ("base_image", Image),
+            ("id", Plain),
+            ("name", Image),
+            ("platform", Word(&["generic"])),
+            ("subarches", Kernels),
+            ("supported_platforms", Word(&["generic"])),
+            ("title", Empty),
+            ("type", Word(&["Uploaded", "Synced", "Generated"])),
+        ],
+    ),
+    ("devices/", NODE),
+    (
+        "domains/",
+        &[
+            ("authoritative", Plain),
+            ("id", Plain),
+            ("is_default", Plain),
+            ("name", Name("domain")),
+            ("resource_record_count", Plain),
+            ("ttl", Plain),
+        ],
+    ),
+    (
+        "fabrics/",
+        &[
+            ("class_type", Name("class")),
+            ("id", Plain),
+            ("name", Name("fabric")),
+        ],
+    ),
+    (
+        "ipranges/",
+        &[
+            ("comment", Empty),
+            ("end_ip", Address),
+            ("id", Plain),
+            ("start_ip", Address),
+            ("subnet", Id),
+            ("type", Word(&["reserved", "dynamic"])),
+            ("user", Name("user")),
+        ],
+    ),
+    ("machines/", NODE),
+    ("rackcontrollers/", NODE),
+    (
+        "resourcepools/",
+        &[
+            ("description", Empty),
+            ("id", Plain),
+            ("name", Name("pool")),
+        ],
+    ),
+    (
+        "spaces/",
+        &[
+            ("description", Empty),
+            ("id", Plain),
+            ("name", Name("space")),
+        ],
+    ),
+    (
+        "static-routes/",
+        &[
+            ("destination", Id),
+            ("gateway_ip", Address),
+            ("id", Plain),
+            ("metric", Plain),
+            ("source", Id),
+        ],
+    ),
+    (
+        "subnets/",
+        &[
+            ("active_discovery", Plain),
+            ("allow_dns", Plain),
+            ("allow_proxy", Plain),
+            ("cidr", Network),
+            ("description", Empty),
+            ("dns_servers", Each(&Address)),
+            ("gateway_ip", Address),
+            ("id", Plain),
+            ("managed", Plain),
+            ("name", Name("subnet")),
+            ("rdns_mode", Plain),
+            ("space", Name("space")),
+            ("vlan", Id),
+        ],
+    ),
+    (
+        "tags/",
+        &[
+            ("comment", Empty),
+            ("definition", Empty),
+            ("kernel_opts", Empty),
+            ("name", Name("tag")),
+        ],
+    ),
+    (
+        "vlans/",
+        &[
+            ("dhcp_on", Plain),
+            ("external_dhcp", Address),
+            ("fabric", Name("fabric")),
+            ("fabric_id", Plain),
+            ("id", Plain),
+            ("mtu", Plain),
+            ("name", Name("vlan")),
+            ("primary_rack", SystemId),
+            ("relay_vlan", Id),
+            ("secondary_rack", SystemId),
+            ("space", Name("space")),
+            ("vid", Plain),
+        ],
+    ),
+    (
+        "zones/",
+        &[
+            ("description", Empty),
+            ("id", Plain),
+            ("name", Name("zone")),
+        ],
+    ),
+];
+
+/// The same region with other names and addresses.
+pub(super) fn anonymous(region: &SavedRegion) -> SavedRegion {
+    let subnets = region.list("subnets/").unwrap_or_default().iter();
+    let networks: Vec<Value> = subnets.map(|it| it.fields()["cidr"].clone()).collect();
+    let mut aliases = Aliases::for_networks(networks.iter().filter_map(Value::as_str));
+    let mut other = SavedRegion::default();
+    for (path, fields) in LISTS {
+        if let Some(objects) = region.list(path) {
+            let objects = objects.iter().map(|object| {
+                let mut kept = kept_fields(&mut aliases, fields, &object.fields());
+                kept.insert("resource_uri".to_owned(), uri(path, &kept).into());
+                name_agent(&mut kept);
+                SavedObject::from(kept)
+            });
+            other.insert(path, objects.collect());
+        }
+    }
+    other
+}
+
+/// The path of an object, by what MAAS finds it by.
+fn uri(list: &str, object: &Map<String, Value>) -> String {
+    let (path, key) = match list {
+        "tags/" | "zones/" => (list, "name"),
+        "devices/" | "machines/" | "rackcontrollers/" => (list, "system_id"),
+        "resourcepools/" => ("resourcepool/", "id"),
+        _ => (list, "id"),
+    };
+    let key = match object.get(key) {
+        Some(Value::String(name)) => name.clone(),
+        key => key.map(Value::to_string).unwrap_or_default(),
+    };
+    format!("/MAAS/api/2.0/{path}{key}/")
+}
+
+fn kept_fields(
+    aliases: &mut Aliases,
+    fields: &[(&str, Keep)],
+    object: &Map<String, Value>,
+) -> Map<String, Value> {
+    let fields = fields.iter().filter_map(|(name, keep)| {
+        let value = keep.of(aliases, object.get(*name)?);
+        Some(((*name).to_owned(), value))
+    });
+    fields.collect()
+}
+
+impl Keep {
+    fn of(&self, aliases: &mut Aliases, value: &Value) -> Value {
+        match (self, value) {
+            (Plain, Value::Number(_) | Value::Bool(_)) | (Id, Value::Number(_)) => value.clone(),
+            (Id, Value::Object(object)) => {
+                Plain.of(aliases, object.get("id").unwrap_or(&Value::Null))
+            }
+            (Fields(fields), Value::Object(object)) => kept_fields(aliases, fields, object).into(),
+            (Each(keep), Value::Array(items)) => {
+                items.iter().map(|item| keep.of(aliases, item)).collect()
+            }
+            (Notes, Value::Object(notes)) => {
+                let notes = notes
+                    .iter()
+                    .filter_map(|(key, note)| Some((key.clone(), note.as_str()?.to_owned())));
+                let notes: BTreeMap<String, String> = notes.collect();
+                json!(pools::rename_notes(&notes, |name| aliases.name("machine-pool", name)))
+            }
+            (_, Value::String(text)) => self.of_text(aliases, text),
+            _ => Value::Null,
+        }
+    }
+
+    fn of_text(&self, aliases: &mut Aliases, text: &str) -> Value {
+        match self {
+            Word(words) => json!(words.iter().find(|word| **word == text).or(words.first())),
+            Name(kind) => aliases.name(kind, text).into(),
+            SystemId => aliases.system_id(text).into(),
+            Address => aliases.address(text).into(),
+            Network => aliases.network(text).into(),
+            Mac => aliases.mac(text).into(),
+            Uuid => aliases.uuid(text).into(),
+            Image => match text.split_once('/') {
+                Some((system, series)) => {
+                    let system = aliases.name("system", system);
+                    format!("{system}/{}", aliases.name("image", series)).into()
+                }
+                None => aliases.name("image", text).into(),
+            },
+            Kernels => {
+                let words = text
+                    .split_inclusive(['/', ','])
+                    .filter(|word| is_kernel(word.trim_end_matches(['/', ','])));
+                let words: String = words.collect();
+                words.trim_end_matches(['/', ',']).into()
+            }
+            DevicePath => {
+                let (disk, part) = text.rsplit_once("-part").unwrap_or((text, ""));
+                let disk = aliases.name("device", disk);
+                match part.parse::<u8>() {
+                    Ok(part) => format!("/dev/{disk}-part{part}").into(),
+                    Err(_) => format!("/dev/{disk}").into(),
+                }
+            }
+            Empty => "".into(),
+            Plain | Id | Notes | Each(_) | Fields(_) => Value::Null,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    /// The lists that a real MAAS sent, as `twin save` takes them.
+    fn recorded() -> Map<String, Value> {
+        let lists = [
+            ("001-machines-all-initial", "machines/"),
+            ("087-get-devices_", "devices/"),
+            ("088-get-rackcontrollers_", "rackcontrollers/"),
+            ("091-get-zones_", "zones/"),
+            ("094-get-resourcepools_", "resourcepools/"),
+            ("096-get-tags_", "tags/"),
+            ("103-get-domains_", "domains/"),
+            ("105-get-fabrics_", "fabrics/"),
+            ("108-get-spaces_", "spaces/"),
+            ("112-get-subnets_", "subnets/"),
+            ("113-get-ipranges_", "ipranges/"),
+            ("115-get-static-routes_", "static-routes/"),
+            ("127-get-boot-resources_", "boot-resources/"),
+        ];
+        let folder = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../tests/recordings/maas-3.7.3"
+        );
+        let lists = lists.map(|(file, path)| {
+            let text = std::fs::read(format!("{folder}/{file}.json")).unwrap();
+            let mut exchange: Value = serde_json::from_slice(&text).unwrap();
+            let list = exchange["response"]["json"].take();
+            assert!(
+                list.as_array().is_some_and(|list| !list.is_empty()),
+                "{path}"
+            );
+            (path.to_owned(), list)
+        });
+        let mut region: Map<String, Value> = lists.into_iter().collect();
+        let vlans = region["fabrics/"][0]["vlans"].take();
+        region.insert("vlans/".to_owned(), vlans);
+        region
+    }
+
+    fn anonymous_text(region: Map<String, Value>) -> String {
+        anonymous(&region.into()).write()
+    }
+
+    /// All texts in a value.
+    fn texts(value: &Value, found: &mut BTreeSet<String>) {
+        match value {
+            Value::String(text) => drop(found.insert(text.clone())),
+            Value::Array(items) => items.iter().for_each(|item| texts(item, found)),
+            Value::Object(fields) => fields.values().for_each(|field| texts(field, found)),
+            _ => {}
+        }
+    }
+
+    /// Writes something of a person into each text, and into fields that nobody knows yet.
+    fn seed(value: &mut Value, write: &mut impl FnMut(&str) -> String) {
+        match value {
+            Value::String(text) => *text = write(text),
+            Value::Array(items) => items.iter_mut().for_each(|item| seed(item, write)),
+            Value::Object(fields) => {
+                fields.values_mut().for_each(|field| seed(field, write));
+                fields.insert(write("later"), write("").into());
+            }
+            _ => {}
+        }
+    }
+
+    #[test]
+    fn nothing_stays_that_a_person_wrote() {
+        // As people write, and as MAAS puts names together.
+        for form in [
+            "_",
+            "~_",
+            "_~",
+            "_ ~",
+            "~/_",
+            "_/~",
+            "~,_",
+            "~-_",
+            "_.~",
+            "~:_",
+            "/dev/_-part1",
+            "_@firma.test",
+            "52:54:00:_",
+            "ubuntu/_",
+            "10.0.0._",
+            "palette-maas._",
+            "ga-_",
+            "eth_",
+            "sd_",
+        ] {
+            let mut region = Value::Object(recorded());
+            let mut number = 0;
+            seed(&mut region, &mut |text| {
+                number += 1;
+                form.replace('_', &format!("secret{number}"))
+                    .replace('~', text)
+            });
+            // The lists themselves keep their names.
+            let Value::Object(seeded) = region else {
+                unreachable!();
+            };
+            let text = anonymous_text(seeded);
+            let found = text
+                .find("secret")
+                .map(|at| &text[at.saturating_sub(80)..at + 20]);
+            assert_eq!(found, None, "{form}");
+            assert!(text.len() > 50_000 && !text.contains("firma"), "{form}");
+        }
+    }
+
+    #[test]
+    fn only_words_stay_that_every_region_could_have() {
+        let region = recorded();
+        let (mut before, mut after) = (BTreeSet::new(), BTreeSet::new());
+        texts(&Value::Object(region.clone()), &mut before);
+        texts(
+            &serde_json::from_str(&anonymous_text(region)).unwrap(),
+            &mut after,
+        );
+        let stayed: Vec<&String> = before.intersection(&after).collect();
+        // Kernels of an image are in one text, and the server's paths begin alike.
+        let is_word = |text: &str| !text.contains(",ga-") && !text.starts_with("/MAAS/api/2.0/");
+        let stayed = stayed.into_iter().filter(|text| is_word(text));
+        let stayed: Vec<&str> = stayed.map(|text| &**text).collect();
+        let public = [
+            "",
+            "/",
+            "/boot",
+            "/boot/efi",
+            "7200rpm",
+            "GPT",
+            "Synced",
+            "Uploaded",
+            "amd64/ga-22.04",
+            "amd64/ga-24.04",
+            "amd64/generic",
+            "arm64/ga-22.04",
+            "arm64/ga-24.04",
+            "arm64/generic",
+            "auto",
+            "centos/centos70",
+            "custom",
+            "default",
+            "dynamic",
+            "eth0",
+            "eth1",
+            "ext4",
+            "fat32",
+            "generic",
+            "ipmi",
+            "jammy",
+            "link_up",
+            "maas",
+            "manual",
+            "off",
+            "on",
+            "physical",
+            "pxe",
+            "redfish",
+            "reserved",
+            "rotary",
+            "sata",
+            "sda",
+            "sdb",
+            "ssd",
+            "ubuntu",
+            "ubuntu/jammy",
+            "ubuntu/noble",
+            "uefi",
+            "unknown",
+            "untagged",
+            "virsh",
+            "virtual",
+        ];
+        assert_eq!(stayed, public);
+    }
+
+    #[test]
+    fn references_lead_to_objects_of_the_same_region() {
+        let text = anonymous_text(recorded());
+        let region: Value = serde_json::from_str(&text).unwrap();
+        let ids = |path: &str| {
+            let objects = region[path].as_array().unwrap().iter();
+            objects.map(|it| it["id"].clone()).collect::<Vec<_>>()
+        };
+        let (zones, subnets) = (ids("zones/"), ids("subnets/"));
+        let tags: Vec<&Value> = region["tags/"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|it| &it["name"])
+            .collect();
+        for machine in region["machines/"].as_array().unwrap() {
+            assert!(zones.contains(&machine["zone"]["id"]), "{machine}");
+            assert!(
+                machine["tag_names"]
+                    .as_array()
+                    .unwrap()
+                    .iter()
+                    .all(|tag| tags.contains(&tag))
+            );
+            for link in machine["interface_set"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .flat_map(|it| it["discovered"].as_array().unwrap())
+            {
+                let place = subnets
+                    .iter()
+                    .position(|id| *id == link["subnet"]["id"])
+                    .unwrap();
+                let subnet = region["subnets/"][place]["cidr"].as_str().unwrap();
+                let network = subnet.trim_end_matches("0/24");
+                assert!(
+                    link["ip_address"].as_str().unwrap().starts_with(network),
+                    "{link} in {subnet}"
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! A region in a file, from which `simulate --like` makes the same one.
+
+mod allowlist;
+mod anonymize;
+mod generic_names;
+mod pseudonyms;
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use clap::Subcommand;
+use lifecycle_driver::pools;
+use maas_client::{Client, Fields, MachineFilter, Method};
+use sdk_transport::Error;
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+use testbed::maas::{SavedObject, SavedRegion};
+
+use crate::commands::init::save;
+use crate::session::{Session, Stop};
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum TwinCommand {
+    /// Read machines, networks, zones, pools, tags and images into a file
+    #[command(after_help = "Example: palette-maas twin save region.json --anonymous")]
+    Save {
+        /// A new file; `-` for standard output
+        file: PathBuf,
+        /// Keep sizes, states and public names alone: all other names and addresses are replaced, and text of people is left out
+        #[arg(long)]
+        anonymous: bool,
+    },
+}
+
+/// What is read beside machines: lists that hold no secrets. Virtual networks come with their fabrics.
+const LISTS: [&str; 12] = [
+    "zones/",
+    "resourcepools/",
+    "tags/",
+    "domains/",
+    "spaces/",
+    "fabrics/",
+    "subnets/",
+    "ipranges/",
+    "static-routes/",
+    "boot-resources/",
+    "devices/",
+    "rackcontrollers/",
+];
+
+/// So many machines are read between two lines that say how far it is.
+const STEP: usize = 1000;
+
+pub(crate) async fn run(session: &Session, command: TwinCommand) -> Result<(), Stop> {
+    let TwinCommand::Save { file, anonymous } = command;
+    // Reading can take minutes.
+    if file.exists() {
+        let error = Error::invalid_input(format!("{} exists already", file.display()));
+        return Err(error
+            .with_hint("name another file, or remove this one")
+            .into());
+    }
+    let maas = session.servers()?.maas()?;
+    let mut region = SavedRegion::default();
+    for path in LISTS {
+        let answer = maas.call(Method::GET, path, &Fields::new(), None).await?;
+        let mut objects: Vec<Map<String, Value>> = serde_json::from_slice(answer.body())
+            .map_err(|error| Error::decode(format!("{path}: {error}")))?;
+        objects.iter_mut().for_each(allowlist::retain_allowed);
+        if path == "fabrics/" {
+            region.insert("vlans/", take_vlans(&mut objects));
+        }
+        region.insert(path, objects.into_iter().map(SavedObject::from).collect());
+    }
+    let machines = machines(&maas, &region).await?;
+    let count = machines.len();
+    region.insert("machines/", machines);
+    if anonymous {
+        region = anonymize::anonymous(&region);
+    }
+    save(session, &file, &region.write())?;
+    say!(
+        "Saved {count} machines. Next: palette-maas simulate --like {}",
+        file.display()
+    );
+    Ok(())
+}
+
+fn take_vlans(fabrics: &mut [Map<String, Value>]) -> Vec<SavedObject> {
+    let vlans = fabrics.iter_mut().filter_map(|it| it.remove("vlans"));
+    let vlans = vlans.filter_map(|vlans| serde_json::from_value::<Vec<_>>(vlans).ok());
+    vlans.flatten().collect()
+}
+
+/// A machine, of which only its text is kept.
+#[derive(Deserialize)]
+#[serde(from = "Map<String, Value>")]
+struct Machine {
+    /// The number of its first card, which grows with each machine that is added.
+    added: u64,
+    system_id: String,
+    saved: SavedObject,
+}
+
+impl From<Map<String, Value>> for Machine {
+    fn from(mut fields: Map<String, Value>) -> Self {
+        allowlist::retain_allowed(&mut fields);
+        name_agent(&mut fields);
+        let interfaces = fields.get("interface_set").and_then(Value::as_array);
+        let numbers = interfaces.into_iter().flatten();
+        let first = numbers
+            .filter_map(|interface| interface["id"].as_u64())
+            .min();
+        let system_id = fields.get("system_id").and_then(Value::as_str);
+        Self {
+            added: first.unwrap_or(u64::MAX),
+            system_id: system_id.unwrap_or_default().to_owned(),
+            saved: fields.into(),
+        }
+    }
+}
+
+/// All machines, in the order of MAAS. It has no pages, and takes minutes for thousands at once: they are read by zone and resource pool.
+async fn machines(maas: &Client, region: &SavedRegion) -> Result<Vec<SavedObject>, Error> {
+    let names = |path: &str| {
+        let objects = region.list(path).unwrap_or_default().iter();
+        let names = objects.map(|it| it.fields()["name"].as_str().unwrap_or_default().to_owned());
+        names.collect::<Vec<_>>()
+    };
+    let mut found = BTreeMap::new();
+    for zone in names("zones/") {
+        for pool in names("resourcepools/") {
+            let filter = MachineFilter::new().zone([&*zone]).pool([&*pool]);
+            let machines = maas.machines().list_as::<Machine>(&filter).await?;
+            let before = found.len() / STEP;
+            for Machine {
+                added,
+                system_id,
+                saved,
+            } in machines.complete()?
+            {
+                found.insert((added, system_id), saved);
+            }
+            if found.len() / STEP > before {
+                say!("{} machines are read.", found.len());
+            }
+        }
+    }
+    Ok(found.into_values().collect())
+}
+
+/// Adds the name by which MAAS finds a machine of machine pools, and which it does not show.
+fn name_agent(fields: &mut Map<String, Value>) {
+    let [notes, status] = ["owner_data", "status"].map(|name| fields.get(name));
+    let machine = json!({"workload_annotations": notes, "status": status});
+    let machine = serde_json::from_value(machine).ok();
+    if let Some(name) = machine.as_ref().and_then(pools::agent_name_of) {
+        fields.insert("agent_name".to_owned(), name.into());
+    }
+}

@@ -1,0 +1,253 @@
+//! Other names, ids and addresses, the same wherever the old ones stood.
+
+use std::collections::BTreeMap;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+
+use super::generic_names::is_common;
+
+/// The letters and digits of system ids, without vowels: no id reads like a word.
+const ID_LETTERS: &[u8] = b"34678bcdfghkmnpqrstwxyz";
+
+#[derive(Default)]
+pub(super) struct Aliases {
+    /// By kind and name.
+    names: BTreeMap<(&'static str, String), usize>,
+    /// How many names there are of each kind.
+    counts: BTreeMap<&'static str, usize>,
+    networks: Vec<(Network, Network)>,
+}
+
+impl Aliases {
+    /// Knows the networks of a region, in which its addresses lie.
+    pub(super) fn for_networks<'a>(networks: impl Iterator<Item = &'a str>) -> Self {
+        // One with all addresses says nothing.
+        let old = networks
+            .filter_map(Network::read)
+            .filter(|it| it.length > 0);
+        let mut old: Vec<Network> = old.collect();
+        // An address is that of the smallest network around it.
+        old.sort_by_key(|network| std::cmp::Reverse(network.length));
+        let mut free = [
+            u128::from(Ipv4Addr::new(10, 0, 0, 0).to_bits()),
+            UNIQUE_LOCAL,
+        ];
+        let mut networks = Vec::new();
+        for network in &old {
+            let free = &mut free[usize::from(network.is_v6)];
+            if let Some(new) = network.moved(*free, &old) {
+                *free = new.end();
+                networks.push((*network, new));
+            }
+        }
+        Self {
+            networks,
+            ..Self::default()
+        }
+    }
+
+    fn number(&mut self, kind: &'static str, name: &str) -> usize {
+        let count = self.counts.entry(kind).or_default();
+        let known = self.names.entry((kind, name.to_owned()));
+        *known.or_insert_with(|| {
+            *count += 1;
+            *count
+        })
+    }
+
+    pub(super) fn name(&mut self, kind: &'static str, name: &str) -> String {
+        if name.is_empty() || is_common(kind, name) {
+            return name.to_owned();
+        }
+        format!("anon-{kind}{:04}", self.number(kind, name))
+    }
+
+    pub(super) fn system_id(&mut self, id: &str) -> String {
+        // Ids that follow one another are hard to tell apart: these are spread over all that there are, and none comes twice.
+        let base = ID_LETTERS.len() as u64;
+        let mut number = self.number("system id", id) as u64 * 61_803_399 % base.pow(6);
+        let letters = (0..6).map(|_| {
+            let letter = ID_LETTERS[(number % base) as usize];
+            number /= base;
+            char::from(letter)
+        });
+        letters.collect()
+    }
+
+    /// A MAC address that no maker of cards has.
+    pub(super) fn mac(&mut self, mac: &str) -> String {
+        let number = self.number("MAC address", mac);
+        let [.., a, b, c, d] = number.to_be_bytes();
+        format!("0a:00:{a:02x}:{b:02x}:{c:02x}:{d:02x}")
+    }
+
+    pub(super) fn uuid(&mut self, uuid: &str) -> String {
+        let number = self.number("UUID", uuid);
+        format!("00000000-0000-4000-8000-{number:012x}")
+    }
+
+    pub(super) fn network(&self, cidr: &str) -> Option<String> {
+        let network = Network::read(cidr)?;
+        let mut known = self.networks.iter();
+        let new = match known.find(|(old, _)| *old == network) {
+            Some((_, new)) => *new,
+            None if network.length == 0 => network,
+            None => return None,
+        };
+        Some(format!("{}/{}", new.address(0), new.length))
+    }
+
+    /// The same place in the other network; far places of IPv6, which hold MAC addresses, and addresses out of all networks are numbered.
+    pub(super) fn address(&mut self, address: &str) -> Option<String> {
+        let parsed: IpAddr = address.parse().ok()?;
+        let mut known = self.networks.iter();
+        let around = known.find(|(old, _)| old.has(parsed)).copied();
+        let network = around.map_or_else(|| Network::elsewhere(parsed), |(_, new)| new);
+        let place = around.map(|(old, _)| bits(parsed) - old.start);
+        let place = match place.filter(|place| *place <= u128::from(u32::MAX)) {
+            Some(place) => place,
+            None => {
+                let number = self.number("address", address) as u128;
+                let is_far = around.is_some();
+                number + if is_far { 1 << 32 } else { 0 }
+            }
+        };
+        Some(network.address(place).to_string())
+    }
+}
+
+/// Where unique local addresses of IPv6 begin.
+const UNIQUE_LOCAL: u128 = 0xfd00 << 112;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Network {
+    is_v6: bool,
+    start: u128,
+    length: u8,
+}
+
+fn bits(address: IpAddr) -> u128 {
+    match address {
+        IpAddr::V4(address) => u128::from(address.to_bits()),
+        IpAddr::V6(address) => address.to_bits(),
+    }
+}
+
+impl Network {
+    fn read(cidr: &str) -> Option<Self> {
+        let (address, length) = cidr.split_once('/')?;
+        let (address, length): (IpAddr, u8) = (address.parse().ok()?, length.parse().ok()?);
+        let is_v6 = address.is_ipv6();
+        let mut network = Self {
+            is_v6,
+            start: 0,
+            length,
+        };
+        let is_length = length <= if is_v6 { 128 } else { 32 };
+        network.start = bits(address) / network.size() * network.size();
+        is_length.then_some(network)
+    }
+
+    /// How many addresses it has.
+    fn size(self) -> u128 {
+        let all = if self.is_v6 { 128_u32 } else { 32 };
+        let host = all.saturating_sub(self.length.into());
+        1_u128.checked_shl(host).unwrap_or(u128::MAX)
+    }
+
+    fn end(self) -> u128 {
+        self.start.saturating_add(self.size())
+    }
+
+    fn has(self, address: IpAddr) -> bool {
+        self.is_v6 == address.is_ipv6() && (self.start..self.end()).contains(&bits(address))
+    }
+
+    fn address(self, place: u128) -> IpAddr {
+        let bits = self.start.saturating_add(place);
+        match u32::try_from(bits) {
+            Ok(bits) if !self.is_v6 => Ipv4Addr::from_bits(bits).into(),
+            _ => Ipv6Addr::from_bits(bits).into(),
+        }
+    }
+
+    /// Where addresses are that lie in no network of the region: one for tests of networks, and a unique local one.
+    fn elsewhere(address: IpAddr) -> Self {
+        let is_v6 = address.is_ipv6();
+        let tests = u128::from(Ipv4Addr::new(198, 18, 0, 0).to_bits());
+        Self {
+            is_v6,
+            start: if is_v6 { 0xfdff << 112 } else { tests },
+            length: if is_v6 { 64 } else { 15 },
+        }
+    }
+
+    /// The first network of this size that begins at `free` or later and has no address of the old ones.
+    fn moved(self, free: u128, old: &[Self]) -> Option<Self> {
+        // Each of IPv6 gets a site of its own.
+        let step = self.size().max(if self.is_v6 { 1 << 80 } else { 1 });
+        let at = |start: u128| {
+            let start = start.checked_next_multiple_of(step)?;
+            Some(Self { start, ..self })
+        };
+        let mut new = at(free)?;
+        while let Some(taken) = old.iter().find(|it| it.overlaps(new)) {
+            new = at(taken.end())?;
+        }
+        let last = if self.is_v6 { u128::MAX } else { 1 << 32 };
+        (new.end() <= last).then_some(new)
+    }
+
+    fn overlaps(self, other: Self) -> bool {
+        self.is_v6 == other.is_v6 && self.start < other.end() && other.start < self.end()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn addresses_stay_in_their_networks_and_no_network_is_an_old_one() {
+        let old = [
+            "10.0.0.0/24",
+            "10.0.1.0/30",
+            "192.168.0.0/16",
+            "2001:db8::/64",
+            "fd00::/48",
+            "0.0.0.0/0",
+        ];
+        let mut aliases = Aliases::for_networks(old.into_iter());
+        let new = old.map(|cidr| aliases.network(cidr).unwrap());
+        assert_eq!(new[0], "10.0.2.0/24");
+        assert_eq!(new[5], "0.0.0.0/0");
+        for (place, cidr) in new.iter().enumerate().take(5) {
+            let network = Network::read(cidr).unwrap();
+            assert_eq!(network.length, Network::read(old[place]).unwrap().length);
+            let moved = new[..place].iter().map(|it| &**it);
+            let others = old.iter().copied().chain(moved);
+            let others = others.filter(|it| !it.ends_with("/0"));
+            let mut others = others.map(|it| Network::read(it).unwrap());
+            assert!(
+                !others.any(|other| other.overlaps(network)),
+                "{cidr} of {new:?}"
+            );
+        }
+        for (address, place) in [
+            ("10.0.0.9", 0),
+            ("192.168.7.1", 2),
+            ("2001:db8::216:3eff:fe01:203", 3),
+        ] {
+            let other = aliases.address(address).unwrap();
+            let network = Network::read(&new[place]).unwrap();
+            assert!(
+                network.has(other.parse().unwrap()),
+                "{other} in {network:?}"
+            );
+            assert_eq!(aliases.address(address), Some(other));
+        }
+        // The card's MAC address is in the last one.
+        let far = aliases.address("2001:db8::216:3eff:fe01:203").unwrap();
+        assert!(!far.contains("3eff"), "{far}");
+        assert_eq!(aliases.address("8.8.8.8").unwrap(), "198.18.0.2");
+    }
+}

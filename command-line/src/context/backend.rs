@@ -1,0 +1,213 @@
+//! Who carries documents out: Palette, Cluster API without it, or this program on MAAS alone.
+
+use std::path::PathBuf;
+
+use clap::builder::NonEmptyStringValueParser;
+use clap::{Args, ValueEnum};
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::SecretSource;
+use lifecycle_driver::any::{AnyDocument, AnyDriver, Described, check_without_management};
+use lifecycle_driver::pools::PoolDriver;
+use lifecycle_driver::{Driver, ManagementCluster, Preflight};
+use sdk_transport::{Error, ErrorKind};
+use url::Url;
+
+use crate::context::kubeconfig;
+use crate::context::targets::address;
+use crate::input::option_scope::{self, For};
+use crate::output::{can_ask, secret};
+use crate::session::Session;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum Way {
+    Palette,
+    /// A management cluster with Cluster API and its provider for MAAS
+    ClusterApi,
+}
+
+/// Options of all commands for clusters.
+#[derive(Args, Clone, Debug, Default)]
+pub(crate) struct Through {
+    /// Who carries the cluster out [default: what `managed_by` in the document says, or else Palette]
+    #[arg(long, value_name = "WHO")]
+    pub(crate) through: Option<Way>,
+    /// With Cluster API: the kubeconfig of the management cluster [default: that of kubectl]
+    #[arg(long, value_name = "FILE")]
+    management: Option<PathBuf>,
+    /// With Cluster API: the context in it [default: the current one]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    context: Option<String>,
+    /// With Cluster API: the namespace of the cluster [default: that of the context]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    namespace: Option<String>,
+}
+
+impl Through {
+    /// Who carries out this document, or a cluster that was named.
+    pub(crate) fn managed_by(&self, document: Option<&AnyDocument>) -> ManagedBy {
+        let described = document.map_or(ManagedBy::Palette, AnyDocument::managed_by);
+        let is_cluster = document.is_none_or(|it| matches!(it.described, Described::Cluster(_)));
+        match self.through {
+            // Nobody else carries gateways and pools out.
+            _ if !is_cluster => described,
+            Some(Way::Palette) => ManagedBy::Palette,
+            Some(Way::ClusterApi) => ManagedBy::ClusterApi,
+            None if self.management_option().is_some() => ManagedBy::ClusterApi,
+            None => described,
+        }
+    }
+
+    /// The first option that names a management cluster.
+    fn management_option(&self) -> Option<&'static str> {
+        let management = self.management.as_ref().map(|_| "--management");
+        let context = self.context.as_ref().map(|_| "--context");
+        let namespace = self.namespace.as_ref().map(|_| "--namespace");
+        management.or(context).or(namespace)
+    }
+
+    /// `the management cluster https://10.0.0.1:6443`, or else its context.
+    pub(crate) fn management_cluster(&self) -> String {
+        let context = self.context.as_deref();
+        let server = kubeconfig::address(&kubeconfig::read(self.management.as_deref()), context);
+        let url = server.and_then(|server| Url::parse(&server).ok());
+        match (url, context) {
+            (Some(url), _) => format!("the management cluster {}", address(&url)),
+            (None, Some(context)) => format!("the management cluster of the context {context}"),
+            (None, None) => "the management cluster".to_owned(),
+        }
+    }
+
+    /// Its options, for [`option_scope::check`](crate::input::option_scope::check).
+    pub(crate) fn given(&self) -> (&'static str, bool, For) {
+        let through = self.through.map(|_| "--through");
+        let option = through.or_else(|| self.management_option());
+        (option.unwrap_or_default(), option.is_some(), For::Clusters)
+    }
+
+    /// Refuses to name a management cluster for what Palette carries out.
+    pub(crate) fn check(&self) -> Result<(), Error> {
+        match (self.through, self.management_option()) {
+            (Some(Way::Palette), Some(option)) => {
+                let message = format!("`{option}` is for Cluster API, not for Palette");
+                Err(Error::invalid_input(message).with_hint("leave one of the two out"))
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+impl Session {
+    /// The driver that is asked for, or that a document needs.
+    pub(crate) fn driver(
+        &self,
+        through: &Through,
+        document: Option<&AnyDocument>,
+    ) -> Result<AnyDriver, Error> {
+        through.check()?;
+        let servers = self.servers()?;
+        Ok(match through.managed_by(document) {
+            ManagedBy::Engine => AnyDriver::Pools(Box::new(PoolDriver::new(servers.maas()?))),
+            ManagedBy::Palette => AnyDriver::Clusters(Box::new(servers.driver()?)),
+            ManagedBy::ClusterApi => {
+                let mut management = ManagementCluster::new();
+                management.kubeconfig.clone_from(&through.management);
+                management.context.clone_from(&through.context);
+                management.namespace.clone_from(&through.namespace);
+                let driver = Driver::cluster_api(management, servers.maas()?)?;
+                AnyDriver::ClusterApi(Box::new(driver))
+            }
+        })
+    }
+
+    /// The same for a command that knows no more than the name in the document: of a gateway, that is one in the Palette that the document names.
+    pub(crate) fn driver_of_name(
+        &self,
+        through: &Through,
+        document: Option<&AnyDocument>,
+    ) -> Result<AnyDriver, Error> {
+        let driver = self.driver(through, document)?;
+        Ok(match (driver, document.map(AnyDocument::gateway)) {
+            (AnyDriver::Clusters(driver), Some(Ok(gateway))) => {
+                AnyDriver::Clusters(Box::new(driver.for_gateway(gateway)?))
+            }
+            (driver, _) => driver,
+        })
+    }
+
+    /// The same for a document that is checked, planned or applied: the key that a gateway gets is asked for if the document wants that.
+    pub(crate) async fn driver_of(
+        &self,
+        through: &Through,
+        document: &AnyDocument,
+    ) -> Result<AnyDriver, Error> {
+        let driver = self.driver(through, Some(document))?;
+        let gateway = document.gateway().ok();
+        let key = gateway.and_then(|gateway| Some(&gateway.maas.as_ref()?.api_key));
+        if key != Some(&SecretSource::Prompt) {
+            return Ok(driver);
+        }
+        let servers = self.servers()?;
+        let driver = Driver::new(servers.maas()?, servers.palette()?);
+        let driver = match can_ask() {
+            true => {
+                let question = format!("API key of MAAS for the gateway {}: ", document.name());
+                let key = secret(&question).await;
+                let key = key.map_err(|_| Error::invalid_input("the key was not typed"))?;
+                driver.account_api_key(key.trim())
+            }
+            // The check says that it is missing.
+            false => driver,
+        };
+        Ok(AnyDriver::Clusters(Box::new(driver)))
+    }
+
+    /// The driver of what has this name, with the answer of this call: that of its document, or else of a cluster, or else of machine pools.
+    pub(crate) async fn named<T>(
+        &self,
+        through: &Through,
+        (name, document): (&str, Option<&AnyDocument>),
+        call: impl AsyncFn(&AnyDriver) -> Result<T, Error>,
+    ) -> Result<(AnyDriver, T), Error> {
+        option_scope::check(&[through.given()], [document])?;
+        if document.is_some() {
+            let driver = self.driver_of_name(through, document)?;
+            let answer = call(&driver).await?;
+            return Ok((driver, answer));
+        }
+        let (_, is_through, _) = through.given();
+        let servers = self.servers()?;
+        let error = if is_through || servers.has_palette() {
+            let driver = self.driver(through, None)?;
+            match call(&driver).await {
+                Err(error) if error.kind() == ErrorKind::NotFound && !is_through => Some(error),
+                answer => return Ok((driver, answer?)),
+            }
+        } else {
+            None
+        };
+        let pools = PoolDriver::new(servers.maas()?);
+        if let Err(unknown) = pools.check_name(name).await {
+            return Err(error.unwrap_or(unknown));
+        }
+        let driver = AnyDriver::Pools(Box::new(pools));
+        let answer = call(&driver).await?;
+        Ok((driver, answer))
+    }
+
+    /// Checks a document. Nobody needs a management cluster to learn what MAAS lacks, unless one was named.
+    pub(crate) async fn check(
+        &self,
+        through: &Through,
+        document: &AnyDocument,
+    ) -> Result<Preflight, Error> {
+        let is_named = through.management.is_some() || through.context.is_some();
+        let is_cluster_api = through.managed_by(Some(document)) == ManagedBy::ClusterApi;
+        match self.driver_of(through, document).await {
+            Err(error) if is_cluster_api && !is_named => {
+                let maas = self.servers()?.maas()?;
+                check_without_management(&maas, document, &error).await
+            }
+            driver => driver?.check(document).await,
+        }
+    }
+}

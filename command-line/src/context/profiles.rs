@@ -1,0 +1,152 @@
+//! Servers that are stored under a name, in a file that only its owner can read.
+//!
+//! The file is an object with a profile under each name: `{"lab": {"version": "1", "MAAS_URL": "…", "MAAS_API_KEY": "…"}}`. The first
+//! version of this command refuses a file with anything but texts in its profiles, so that each of them has a version of its own.
+
+use std::collections::BTreeMap;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use lifecycle_driver::stored_file::{self, Readers};
+use sdk_transport::Error;
+use serde_json::{Map, Value, json};
+
+use crate::context::servers::{VARIABLES, environment};
+
+/// The name of what is stored without one.
+pub(crate) const DEFAULT: &str = "default";
+
+/// What this program writes, and the newest that it reads.
+const VERSION: u64 = 1;
+
+/// The variables of a profile.
+pub(crate) type Variables = BTreeMap<String, String>;
+
+/// All profiles. One that only another version understands spoils no other, and stays as it is.
+pub(crate) struct Profiles {
+    file: PathBuf,
+    entries: Map<String, Value>,
+}
+
+impl Profiles {
+    pub(crate) fn read() -> Result<Self, Error> {
+        let file = file()?;
+        let entries = match sdk_transport::file::read(&file) {
+            Ok(text) => serde_json::from_slice(&text).map_err(|error| {
+                let message = format!("{} cannot be read: {error}", file.display());
+                Error::invalid_input(message).with_hint(
+                    "correct it, or give it another name to keep its keys, and log in again",
+                )
+            })?,
+            Err(error) if error.kind() == ErrorKind::NotFound => Map::new(),
+            Err(error) => {
+                let message = format!("{} cannot be read: {error}", file.display());
+                return Err(Error::invalid_input(message));
+            }
+        };
+        check_version(&file.display().to_string(), &entries)?;
+        Ok(Self { file, entries })
+    }
+
+    /// The names of all.
+    pub(crate) fn names(&self) -> Vec<&str> {
+        let profiles = self.entries.iter().filter(|(_, entry)| entry.is_object());
+        profiles.map(|(name, _)| &**name).collect()
+    }
+
+    /// What is stored under this name; `None` if nothing is.
+    pub(crate) fn get(&self, name: &str) -> Result<Option<Variables>, Error> {
+        let Some(Value::Object(entry)) = self.entries.get(name) else {
+            return Ok(None);
+        };
+        let place = format!("the profile `{name}` in {}", self.file.display());
+        check_version(&place, entry)?;
+        let known = entry
+            .iter()
+            .filter(|(name, _)| VARIABLES.contains(&&***name));
+        let variables = known.map(|(variable, value)| {
+            let value = value.as_str().ok_or_else(|| {
+                let message = format!("{place} cannot be read: {variable} is no text");
+                Error::invalid_input(message).with_hint("log in under another name")
+            })?;
+            Ok((variable.clone(), value.to_owned()))
+        });
+        variables.collect::<Result<_, Error>>().map(Some)
+    }
+
+    /// The same where somebody has named it.
+    pub(crate) fn named(&self, name: &str) -> Result<Variables, Error> {
+        self.get(name)?.ok_or_else(|| self.missing(name))
+    }
+
+    /// That nothing is stored under this name.
+    pub(crate) fn missing(&self, name: &str) -> Error {
+        let error = Error::invalid_input(format!("no servers are stored as `{name}`"));
+        let names = self.names();
+        error.with_hint(if names.is_empty() {
+            format!("`palette-maas login --profile {name}` stores them")
+        } else {
+            format!("there are: {}", names.join(", "))
+        })
+    }
+
+    /// Stores servers under a name, or forgets it, and answers what there is then. Several programs do so one after the other.
+    pub(crate) fn change(name: &str, variables: Option<Variables>) -> Result<Self, Error> {
+        let file = file()?;
+        let refused = |error: std::io::Error| {
+            Error::invalid_input(format!("cannot write {}: {error}", file.display()))
+        };
+        if let Some(folder) = file.parent() {
+            std::fs::create_dir_all(folder).map_err(refused)?;
+        }
+        let _lock = stored_file::lock(&file).map_err(refused)?;
+        let mut profiles = Self::read()?;
+        match variables {
+            Some(variables) => {
+                let mut entry = json!(variables);
+                entry["version"] = json!(VERSION.to_string());
+                profiles.entries.insert(name.to_owned(), entry);
+            }
+            None => {
+                profiles.entries.remove(name);
+            }
+        }
+        let text = serde_json::to_vec_pretty(&profiles.entries)
+            .map_err(|error| Error::decode(error.to_string()))?;
+        stored_file::replace(&file, &text, Readers::Owner).map_err(refused)?;
+        Ok(profiles)
+    }
+
+    pub(crate) fn file(&self) -> &Path {
+        &self.file
+    }
+}
+
+/// Refuses what a newer version has written. What has no version is of the first one.
+fn check_version(place: &str, fields: &Map<String, Value>) -> Result<(), Error> {
+    let version = match fields.get("version") {
+        Some(Value::Number(number)) => number.to_string(),
+        Some(Value::String(text)) => text.clone(),
+        _ => return Ok(()),
+    };
+    if version
+        .parse::<u64>()
+        .is_ok_and(|version| version <= VERSION)
+    {
+        return Ok(());
+    }
+    let message = format!("{place} has version {version}; this program reads up to {VERSION}");
+    Err(Error::invalid_input(message).with_hint("update palette-maas"))
+}
+
+fn file() -> Result<PathBuf, Error> {
+    let folder = environment("XDG_CONFIG_HOME")
+        .map(PathBuf::from)
+        .or_else(|| Some(std::env::home_dir()?.join(".config")));
+    let folder = folder.ok_or_else(|| {
+        Error::invalid_input(
+            "nobody knows where to keep servers: neither XDG_CONFIG_HOME nor HOME is set",
+        )
+    })?;
+    Ok(folder.join("palette-maas").join("profiles.json"))
+}

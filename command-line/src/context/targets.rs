@@ -1,0 +1,134 @@
+//! On which servers a command works: the first line of what it says to people, and a part of its question.
+
+use std::collections::BTreeSet;
+use std::fmt::{self, Display, Formatter};
+
+use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
+use sdk_transport::Error;
+use sdk_transport::text::into_one_line;
+use url::Url;
+
+use crate::context::backend::Through;
+use crate::session::Session;
+
+/// Servers and projects, without keys and passwords.
+#[derive(Default)]
+pub(crate) struct Site {
+    /// `MAAS http://maas:5240/MAAS`
+    maas: BTreeSet<String>,
+    /// `Palette https://api.spectrocloud.com`
+    palette: BTreeSet<String>,
+    /// `in the project Default`
+    projects: BTreeSet<String>,
+    /// `the management cluster https://10.0.0.1:6443`
+    management: BTreeSet<String>,
+}
+
+impl Site {
+    /// Adds the servers of this driver.
+    pub(crate) fn add(
+        &mut self,
+        session: &Session,
+        through: &Through,
+        driver: &AnyDriver,
+        document: Option<&AnyDocument>,
+    ) -> Result<(), Error> {
+        let servers = session.servers()?;
+        let maas = servers.maas()?;
+        self.maas
+            .insert(format!("MAAS {}", address(maas.base_url())));
+        match driver {
+            AnyDriver::Pools(_) => {}
+            AnyDriver::ClusterApi(_) => {
+                self.management.insert(through.management_cluster());
+            }
+            AnyDriver::Clusters(_) => {
+                let gateway = document.and_then(|it| it.gateway().ok());
+                let named = gateway.and_then(|it| Url::parse(&it.palette.as_ref()?.url).ok());
+                let url = match named {
+                    Some(url) => url,
+                    None => servers.palette()?.base_url().clone(),
+                };
+                self.palette.insert(format!("Palette {}", address(&url)));
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds a project of Palette, such as `in the project Default`.
+    pub(crate) fn add_project(&mut self, project: Option<String>) {
+        self.projects.extend(project);
+    }
+
+    /// Adds the project in which a cluster is, or is to be.
+    pub(crate) fn add_project_of(&mut self, preview: &AnyPreview) {
+        if let AnyPreview::ClusterPreview(preview) = preview {
+            self.add_project(preview.place());
+        }
+    }
+
+    /// The project in which all clusters are, as far as that is known.
+    pub(crate) fn project(&self) -> Option<&String> {
+        self.projects.first().filter(|_| self.projects.len() == 1)
+    }
+
+    /// Has a preview not repeat the project that [`Site::heading`] names.
+    pub(crate) fn leave_project_out(&self, preview: &mut AnyPreview) {
+        if let (Some(_), AnyPreview::ClusterPreview(preview)) = (self.project(), preview) {
+            preview.project = None;
+        }
+    }
+
+    /// `On MAAS http://maas:5240/MAAS:`
+    pub(crate) fn heading(&self) -> String {
+        format!("On {}:", self.servers())
+    }
+
+    fn servers(&self) -> String {
+        let project = self.project().map(|project| format!(" {project}"));
+        let project = project.unwrap_or_default();
+        let palette = self.palette.iter().map(|it| format!("{it}{project}"));
+        let servers = self.maas.iter().cloned().chain(palette);
+        let mut servers: Vec<String> = servers.chain(self.management.iter().cloned()).collect();
+        let last = servers.pop().unwrap_or_default();
+        into_one_line(match &*servers {
+            [] => last,
+            first => format!("{} and {last}", first.join(", ")),
+        })
+    }
+}
+
+/// `on MAAS http://maas:5240/MAAS`
+impl Display for Site {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        write!(f, "on {}", self.servers())
+    }
+}
+
+/// A URL for people, without anything secret.
+pub(crate) fn address(url: &Url) -> String {
+    let path = url.path().trim_end_matches('/');
+    let path = path.strip_suffix("/api/2.0").unwrap_or(path);
+    format!("{}{path}", url.origin().ascii_serialization())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_address_has_a_password() {
+        for (url, shown) in [
+            (
+                "http://eve:pass@maas:5240/MAAS/api/2.0/",
+                "http://maas:5240/MAAS",
+            ),
+            (
+                "https://key@palette.lab/?key=secret#key",
+                "https://palette.lab",
+            ),
+        ] {
+            assert_eq!(address(&Url::parse(url).unwrap()), shown);
+        }
+    }
+}

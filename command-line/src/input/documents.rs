@@ -1,0 +1,261 @@
+//! Which documents a command is about: those in files, in folders and on standard input, in the order in which they are applied.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use lifecycle_core::spec::tree::Node;
+use lifecycle_driver::Problem;
+use lifecycle_driver::any::{AnyDocument, Described};
+use lifecycle_driver::document::{decode, read_trees};
+use sdk_transport::Error;
+use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
+use serde_json::json;
+
+use crate::input::plan_file::is_plan;
+
+/// Endings of the names of documents.
+const ENDINGS: [&str; 3] = ["yaml", "yml", "json"];
+
+#[derive(Args, Clone, Debug, Default)]
+pub(crate) struct Files {
+    /// The document of a cluster, a gateway or machine pools, or a folder of documents; `-` reads standard input
+    #[arg(value_name = "FILE", required_unless_present = "filename")]
+    file: Vec<PathBuf>,
+    #[command(flatten)]
+    more: MoreFiles,
+}
+
+#[derive(Args, Clone, Debug, Default)]
+pub(crate) struct MoreFiles {
+    /// The same, as `kubectl` takes it; as often as there are files
+    #[arg(short = 'f', long, alias = "file", value_name = "FILE")]
+    pub(crate) filename: Vec<PathBuf>,
+    /// Also take the documents of folders within a folder
+    #[arg(short = 'R', long)]
+    pub(crate) recursive: bool,
+}
+
+impl Files {
+    /// Reads all documents. What should be known of them is printed.
+    ///
+    /// # Errors
+    /// Everything that is wrong with any of them.
+    pub(crate) fn read(&self) -> Result<Vec<AnyDocument>, Error> {
+        let paths = [&*self.file, &*self.more.filename].concat();
+        documents_in(&paths, self.more.recursive)
+    }
+}
+
+/// The documents in these files and folders: gateways first, then clusters, which need them, then pools.
+pub(crate) fn documents_in(paths: &[PathBuf], recursive: bool) -> Result<Vec<AnyDocument>, Error> {
+    let (mut documents, mut errors) = (Vec::new(), Vec::new());
+    for path in paths {
+        match read(path, recursive) {
+            Ok(read) => read.into_iter().for_each(|read| match read {
+                Ok(document) => documents.push(document),
+                Err(error) => errors.push(error),
+            }),
+            Err(error) => errors.push(error),
+        }
+    }
+    if let Some(error) = as_one(errors) {
+        return Err(error);
+    }
+    check_names(&documents)?;
+    for document in &documents {
+        warn(&document.file, document.warnings.iter().cloned());
+    }
+    documents.sort_by_key(|document| match document.described {
+        Described::Gateway(_) => 0,
+        Described::Cluster(_) => 1,
+        _ => 2,
+    });
+    Ok(documents)
+}
+
+type Read = Vec<Result<AnyDocument, Error>>;
+
+fn read(path: &Path, recursive: bool) -> Result<Read, Error> {
+    if !path.is_dir() {
+        let (text, file) = text_of(path)?;
+        if is_of_kubernetes(&text) {
+            let message = format!("{file} holds objects of Kubernetes, no document");
+            return Err(Error::invalid_input(message)
+                .with_hint("`kubectl apply -f` takes them; `palette-maas manifests --read` makes a document of a cluster of Cluster API"));
+        }
+        if is_plan(&text) {
+            let hint = format!("name its document, too: `palette-maas apply FILE --plan {file}`");
+            return Err(
+                Error::invalid_input(format!("{file} is a plan, no document")).with_hint(hint),
+            );
+        }
+        return Ok(AnyDocument::parse_all(&text, &file));
+    }
+    let mut documents = Vec::new();
+    for file in files_in(path, recursive)? {
+        let (text, file) = text_of(&file)?;
+        // They lie beside documents that name them.
+        if is_of_kubernetes(&text) || is_plan(&text) || text.starts_with("#cloud-config") {
+            say!("{file} is left out: it is no document");
+        } else {
+            documents.extend(AnyDocument::parse_all(&text, &file));
+        }
+    }
+    if documents.is_empty() {
+        let message = format!("the folder {} has no documents", path.display());
+        let endings = ENDINGS.map(|ending| format!("*.{ending}")).join(", ");
+        let hint = format!("{endings} are read; --recursive looks into folders within it, too");
+        return Err(Error::invalid_input(message).with_hint(hint));
+    }
+    Ok(documents)
+}
+
+/// The files of a folder that can be documents, in the order of their names.
+fn files_in(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
+    let failed = |error: std::io::Error| {
+        Error::invalid_input(format!(
+            "cannot read the folder {}: {error}",
+            folder.display()
+        ))
+    };
+    let mut files = Vec::new();
+    for entry in std::fs::read_dir(folder).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        let path = entry.path();
+        let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
+        let ending = path.extension().and_then(|ending| ending.to_str());
+        if is_hidden {
+            continue;
+        } else if entry.file_type().map_err(failed)?.is_dir() {
+            if recursive {
+                files.extend(files_in(&path, recursive)?);
+            }
+        } else if ending.is_some_and(|ending| ENDINGS.contains(&ending)) && path.is_file() {
+            files.push(path);
+        }
+    }
+    files.sort();
+    Ok(files)
+}
+
+fn is_of_kubernetes(text: &str) -> bool {
+    let objects = read_trees(text).unwrap_or_default();
+    let mut objects = objects.iter().map(Node::to_json);
+    let is_object =
+        |object: serde_json::Value| object["apiVersion"].is_string() && object["kind"].is_string();
+    objects.len() > 0 && objects.all(is_object)
+}
+
+/// Two documents with one name would undo each other.
+fn check_names(documents: &[AnyDocument]) -> Result<(), Error> {
+    let place = |document: &AnyDocument| {
+        let position = document.positions.locate("/name");
+        let line = position.map_or_else(String::new, |position| format!(":{position}"));
+        format!("{}{line}", document.file)
+    };
+    let twice = documents.iter().enumerate().find_map(|(index, document)| {
+        let mut others = documents[..index].iter();
+        let is_same =
+            |other: &&AnyDocument| (other.name(), kind(other)) == (document.name(), kind(document));
+        Some((others.find(is_same)?, document))
+    });
+    let Some((first, second)) = twice else {
+        return Ok(());
+    };
+    let (name, kind) = (second.name(), kind(second));
+    let message = format!(
+        "{}: the {kind} {name} is described in {} already",
+        place(second),
+        place(first)
+    );
+    Err(Error::invalid_input(message).with_hint("give one another name, or leave it out"))
+}
+
+/// What a document describes, in a word.
+pub(crate) fn kind(document: &AnyDocument) -> &'static str {
+    match document.described {
+        Described::Gateway(_) => "gateway",
+        Described::Pools(_) => "machine pools",
+        _ => "cluster",
+    }
+}
+
+/// Several errors as one, which says all that they say.
+fn as_one(mut errors: Vec<Error>) -> Option<Error> {
+    if errors.len() < 2 {
+        return errors.pop();
+    }
+    let text = |error: &Error| match error.hint() {
+        Some(hint) => format!("{}; {hint}", error.message()),
+        None => error.message().to_owned(),
+    };
+    let problems = errors.iter().filter_map(|error| {
+        let listed = error.details()?.get("problems")?.as_array()?;
+        Some(listed.clone())
+    });
+    let problems: Vec<_> = problems.flatten().collect();
+    let texts: Vec<String> = errors.iter().map(text).collect();
+    let error = Error::invalid_input("").with_lines(texts.iter().flat_map(|text| text.lines()));
+    Some(error.with_details(json!({ "problems": problems })))
+}
+
+/// What is meant on the command line: a name, which has neither dots nor slashes, or the document in a file with the name that it says.
+pub(crate) fn named(name: &str) -> Result<(String, Option<AnyDocument>), Error> {
+    if is_name(name) {
+        return Ok((name.to_owned(), None));
+    }
+    let mut documents = documents_in(&[PathBuf::from(name)], false)?;
+    match documents.pop() {
+        Some(document) if documents.is_empty() => Ok((document.name().to_owned(), Some(document))),
+        _ => Err(
+            Error::invalid_input(format!("{name} has several documents"))
+                .with_hint("name what is meant as it is called in them"),
+        ),
+    }
+}
+
+/// Whether this is the name of something, and no file.
+pub(crate) fn is_name(name: &str) -> bool {
+    name != "-" && !name.contains(|letter| letter == '.' || std::path::is_separator(letter))
+}
+
+/// The text of a file, and how that is called; `-` is standard input.
+pub(crate) fn text_of(path: &Path) -> Result<(String, String), Error> {
+    let file = path.display().to_string();
+    let (file, read) = if file == "-" {
+        let read = read_stream(std::io::stdin(), MAX_FILE_BYTES);
+        ("standard input".to_owned(), read)
+    } else {
+        (file, read_at_most(path, MAX_FILE_BYTES))
+    };
+    let bytes = read.map_err(|error| {
+        let message = format!("cannot read {file}: {error}");
+        Error::invalid_input(message).with_hint(match error.kind() {
+            ErrorKind::NotFound if file.contains("pools") => {
+                "`palette-maas init pools` writes a document"
+            }
+            ErrorKind::NotFound if file.contains("gateway") => {
+                "`palette-maas init gateway` writes a document"
+            }
+            ErrorKind::NotFound => "`palette-maas init cluster` writes a document",
+            ErrorKind::PermissionDenied => "let your user read it, or name another file",
+            _ => "name another file",
+        })
+    })?;
+    Ok((decode(&bytes, &file)?, file))
+}
+
+pub(crate) fn warn(file: &str, problems: impl Iterator<Item = Problem>) {
+    for problem in problems {
+        let line = problem
+            .position
+            .map_or_else(String::new, |position| format!(":{position}"));
+        // Its place stands before it already.
+        let problem = Problem {
+            position: None,
+            ..problem
+        };
+        say!("{file}{line}: {problem}");
+    }
+}

@@ -1,0 +1,192 @@
+//! What happens while an operation runs: a bar on a terminal, plain lines elsewhere.
+
+use std::io::IsTerminal;
+use std::sync::Arc;
+use std::time::Duration;
+
+use clap::{Args, ValueEnum};
+use console::style;
+use indicatif::{ProgressBar, ProgressStyle};
+use lifecycle_core::duration_text;
+use lifecycle_driver::{Event, EventKind, Left, Operation, Resource, ResourceKind};
+use sdk_transport::text::into_one_line;
+use sdk_transport::{Error, record};
+use tracing::instrument::WithSubscriber;
+
+use crate::output::{self, as_commands, harmless};
+use crate::session::Session;
+
+/// How much is told of an operation.
+#[derive(Args, Clone, Copy, Debug, Default)]
+pub(crate) struct Telling {
+    /// Tell every change of every machine, not only when a node is ready or gone
+    #[arg(short, long)]
+    pub(crate) verbose: bool,
+    /// How messages are written: lines for people, or one JSON object each
+    #[arg(long, value_name = "FORMAT", value_enum, default_value_t)]
+    pub(crate) log_format: LogFormat,
+}
+
+/// How messages on standard error are written.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
+pub(crate) enum LogFormat {
+    #[default]
+    Text,
+    Json,
+}
+
+/// Carries an operation out and tells what happens; an interruption names what it leaves.
+pub(crate) async fn follow<T>(session: &Session, operation: Operation<T>) -> Result<T, Error> {
+    follow_into(session, operation, |_| ()).await
+}
+
+/// The same; `also` gets each event too.
+pub(crate) async fn follow_into<T>(
+    session: &Session,
+    mut operation: Operation<T>,
+    mut also: impl FnMut(Event),
+) -> Result<T, Error> {
+    let left = operation.ledger();
+    session.leaves(move || in_commands(&left()));
+    let is_json = output::is_json();
+    let bar = (can_draw() && !is_json).then(bar);
+    let metrics = session.metrics();
+    let calls = metrics.map(|metrics| {
+        let metrics = Arc::clone(metrics);
+        record::tell(move |record| metrics.trace(&record))
+    });
+    let mut tenths = 0;
+    loop {
+        let next = operation.next();
+        let next = match &calls {
+            Some(calls) => next.with_subscriber(calls.clone()).await,
+            None => next.await,
+        };
+        let Some(event) = next else { break };
+        if let Some(metrics) = metrics {
+            metrics.hear(&event);
+        }
+        match (&bar, &event.kind) {
+            (_, kind) if !session.is_verbose && is_detail(kind) => {}
+            _ if is_json => output::say_event(&event),
+            (_, EventKind::Warning { problem }) if session.take_printed(problem) => {}
+            (Some(bar), _) => show(bar, &event),
+            // A log needs no line for each of a hundred steps.
+            (None, EventKind::Progress { percent, .. }) if percent / 10 == tenths => {}
+            (None, kind) => {
+                if let EventKind::Progress { percent, .. } = kind {
+                    tenths = percent / 10;
+                }
+                say_lines!("{event}");
+            }
+        }
+        also(event);
+    }
+    if let Some(bar) = bar {
+        bar.finish_and_clear();
+    }
+    operation.finish().await
+}
+
+/// How the steps begin that are about one machine, whose end has a line.
+const ON_THE_WAY: [&str; 3] = ["taking ", "deploying ", "calling "];
+
+/// Whether the event lies on the way to one that is told: a node that is ready or gone.
+fn is_detail(event: &EventKind) -> bool {
+    match event {
+        EventKind::Machine { reason, .. } => reason.is_none(),
+        EventKind::Node { state, ready, .. } => !ready && state != "Gone",
+        EventKind::Created { resource }
+        | EventKind::Reused { resource }
+        | EventKind::Removed { resource } => resource.kind == ResourceKind::Machine,
+        EventKind::PaletteEvent { severity, .. } => {
+            let severity = severity.to_lowercase();
+            !["error", "warning"].contains(&&*severity)
+        }
+        EventKind::Step { message } => {
+            let is_return = message.starts_with("giving ") && message.ends_with(" back");
+            is_return || ON_THE_WAY.iter().any(|begin| message.starts_with(begin))
+        }
+        _ => false,
+    }
+}
+
+/// Whether there is a terminal that can draw a line anew.
+fn can_draw() -> bool {
+    let is_dumb = std::env::var_os("TERM").is_some_and(|terminal| terminal == "dumb");
+    std::io::stderr().is_terminal() && !is_dumb
+}
+
+fn bar() -> ProgressBar {
+    let bar = ProgressBar::new(100);
+    let template = "{spinner:.cyan} {bar:24.cyan/dim} {percent:>3} %  {wide_msg}";
+    if let Ok(style) = ProgressStyle::with_template(template) {
+        bar.set_style(style.progress_chars("━╸─"));
+    }
+    bar.enable_steady_tick(Duration::from_millis(100));
+    bar
+}
+
+/// Moves the bar, or writes a line above it.
+fn show(bar: &ProgressBar, event: &Event) {
+    if let EventKind::Progress {
+        percent,
+        done,
+        total,
+    } = &event.kind
+    {
+        bar.set_position(u64::from(*percent));
+        let left = event.left_s.map_or_else(String::new, |seconds| {
+            format!(", about {} left", duration_text(seconds))
+        });
+        return bar.set_message(format!("{done} of {total}{left}"));
+    }
+    let text = harmless(&as_commands(&event.to_string()));
+    let Some((time, rest)) = text.split_once(' ') else {
+        return bar.println(text);
+    };
+    let (mark, words) = rest.split_once(' ').unwrap_or((rest, ""));
+    let (time, plain) = (style(time).for_stderr(), style(mark).for_stderr());
+    let mark = match mark {
+        "+" | "✓" | "●" => plain.green(),
+        "!" | "◌" | "≠" | "?" => plain.yellow(),
+        "-" => plain.red(),
+        "▸" => plain.cyan(),
+        _ => plain.dim(),
+    };
+    bar.println(format!("{} {mark} {words}", time.dim()));
+}
+
+/// A line for each thing, and one for what the servers go on with; nothing if nothing is left.
+pub(crate) fn in_commands(left: &Left) -> Option<String> {
+    let there = left.created.resources().iter();
+    let there = there.map(|resource| format!("{resource}: {}", way_on(resource)));
+    let lines: Vec<String> = there
+        .chain(left.goes_on.clone())
+        .map(into_one_line)
+        .collect();
+    (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
+fn way_on(resource: &Resource) -> String {
+    let Resource { name, uid, .. } = resource;
+    let through = match resource.namespace {
+        Some(_) => " --through cluster-api",
+        None => "",
+    };
+    match (resource.kind, uid) {
+        (ResourceKind::Cluster, Some(_)) => {
+            format!("`palette-maas delete {name}{through}` gives it back with its machines")
+        }
+        (ResourceKind::Cluster, None) => {
+            format!("`palette-maas status {name}{through}` says whether it is there")
+        }
+        (ResourceKind::CloudAccount, _) => format!(
+            "`palette-maas palette cloud-accounts delete {name}` removes it, once no cluster uses it"
+        ),
+        (ResourceKind::Gateway, _) => {
+            format!("`palette-maas gateway delete {name}` removes it, once no cluster needs it")
+        }
+        _ => resource.how_to_remove(),
+    }
+}

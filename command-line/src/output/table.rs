@@ -1,0 +1,400 @@
+//! Lists in columns: for people, for spreadsheets and for scripts.
+
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
+
+use console::measure_text_width;
+use sdk_transport::Error;
+use sdk_transport::definition::Type;
+use serde_json::Value;
+
+use crate::output::columns::{self, Column, Unit};
+use crate::output::format::{Format, Writing};
+use crate::output::harmless;
+use crate::output::jsonpath::FieldPath;
+
+/// How the rows of a list are written.
+pub(crate) struct Listing {
+    format: Format,
+    columns: Vec<Column>,
+    sort_by: Vec<(FieldPath, IsBackwards)>,
+    has_titles: bool,
+    /// Those of the lines that were written already.
+    widths: Vec<usize>,
+}
+
+type IsBackwards = bool;
+
+impl Listing {
+    /// For rows of this type, whose usual columns these are. What is not there is refused before anything is asked of a server.
+    pub(crate) fn new(writing: &Writing, usual: &[Column], row: &Type) -> Result<Self, Error> {
+        let format = writing.format().unwrap_or(Format::Table);
+        let chosen = writing.output.as_ref().and_then(|it| it.columns.as_deref());
+        let columns = match chosen {
+            Some(chosen) => chosen_columns(chosen, usual, row)?,
+            None => usual.to_vec(),
+        };
+        let sort_by = writing.sort_by.iter().flat_map(|names| names.split(','));
+        let sort_by = sort_by.map(|name| {
+            let (name, is_backwards) = match name.strip_prefix('-') {
+                Some(name) => (name, true),
+                None => (name, false),
+            };
+            let known = columns.iter().chain(usual);
+            Ok((column(name, known, row)?.path, is_backwards))
+        });
+        let sort_by = sort_by.collect::<Result<_, Error>>()?;
+        Ok(Self {
+            format,
+            columns,
+            sort_by,
+            has_titles: !writing.no_headers
+                && !writing.output.as_ref().is_some_and(|it| it.is_bare),
+            widths: Vec::new(),
+        })
+    }
+
+    /// The fields of a row of which anything is written, or by which rows are sorted; nothing if any can be.
+    pub(crate) fn fields_read(&self) -> Option<BTreeSet<String>> {
+        let columns = self.columns.iter();
+        let columns = columns.filter(|column| match self.format {
+            Format::Name => false,
+            Format::Table => !column.is_wide,
+            _ => true,
+        });
+        let paths = columns.map(|column| &column.path);
+        let paths = paths.chain(self.sort_by.iter().map(|(path, _)| path));
+        let read: Option<BTreeSet<_>> = paths.map(|path| Some(path.first()?.to_owned())).collect();
+        let names = NAMES.iter().filter_map(|place| place.split('/').nth(1));
+        Some(read?.into_iter().chain(names.map(str::to_owned)).collect())
+    }
+
+    /// Puts rows into the order that was asked for.
+    pub(crate) fn sort(&self, rows: &mut [Value]) {
+        if self.sort_by.is_empty() {
+            return;
+        }
+        rows.sort_by(|a, b| {
+            let orders = self.sort_by.iter().map(|(path, is_backwards)| {
+                match (path.find(a).first(), path.find(b).first()) {
+                    // What has no value stands at the end in either direction.
+                    (None, None) => Ordering::Equal,
+                    (None, _) => Ordering::Greater,
+                    (_, None) => Ordering::Less,
+                    (Some(a), Some(b)) if *is_backwards => order(b, a),
+                    (Some(a), Some(b)) => order(a, b),
+                }
+            });
+            orders.fold(Ordering::Equal, Ordering::then)
+        });
+    }
+
+    /// The text of some rows; the first ones have the titles above them.
+    pub(crate) fn text(&mut self, rows: &[Value]) -> String {
+        let has_titles = std::mem::take(&mut self.has_titles);
+        let columns = self.columns.iter();
+        let columns = columns.filter(|column| !column.is_wide || self.format != Format::Table);
+        let cells = rows.iter().map(|row| {
+            let cells = columns.clone().map(|column| self.cell(column, row));
+            cells.collect::<Vec<_>>()
+        });
+        let titles = columns.clone().map(|column| column.title.clone());
+        let titles = has_titles.then(|| titles.collect());
+        let lines: Vec<Vec<String>> = titles.into_iter().chain(cells).collect();
+        if self.format == Format::Csv {
+            let lines = lines.iter().map(|line| {
+                let cells = line.iter().map(|cell| quoted(&without_formula(cell)));
+                cells.collect::<Vec<_>>().join(",")
+            });
+            return lines.collect::<Vec<_>>().join("\n");
+        }
+        aligned(&lines, &mut self.widths)
+    }
+
+    /// The text of one object: a line for each column, also for those of wide tables.
+    pub(crate) fn fields(&self, row: &Value) -> String {
+        let lines = self.columns.iter().map(|column| {
+            let cell = self.cell(column, row);
+            vec![column.title.clone(), cell]
+        });
+        aligned(&lines.collect::<Vec<_>>(), &mut Vec::new())
+    }
+
+    fn cell(&self, column: &Column, row: &Value) -> String {
+        let found = column.path.find(row);
+        let cells = found.into_iter().map(|value| match column.unit {
+            Some(unit) if self.format != Format::Csv => in_unit(value, unit),
+            _ => plain(value),
+        });
+        let cell = cells
+            .filter(|cell| !cell.is_empty())
+            .collect::<Vec<_>>()
+            .join(",");
+        match self.format {
+            Format::Csv => cell,
+            _ if !cell.is_empty() => cell,
+            // As kubectl writes it.
+            Format::CustomColumns => "<none>".to_owned(),
+            _ => "-".to_owned(),
+        }
+    }
+}
+
+/// The columns that somebody chose: by their usual titles or by paths.
+fn chosen_columns(text: &str, usual: &[Column], row: &Type) -> Result<Vec<Column>, Error> {
+    let chosen = columns::separate(text).into_iter().map(|text| {
+        let (title, path) = columns::titled(text);
+        let Column { path, .. } = column(path, usual.iter(), row)?;
+        Ok(Column {
+            title,
+            path,
+            unit: None,
+            is_wide: false,
+        })
+    });
+    chosen.collect()
+}
+
+/// The column of this title, or that of a path.
+fn column<'a>(
+    name: &str,
+    mut known: impl Iterator<Item = &'a Column>,
+    row: &Type,
+) -> Result<Column, Error> {
+    if let Some(known) = known.find(|column| column.is_called(name)) {
+        return Ok(known.clone());
+    }
+    let path = FieldPath::parse(name)?.within(row)?;
+    Ok(Column {
+        title: name.to_owned(),
+        path,
+        unit: None,
+        is_wide: false,
+    })
+}
+
+/// A value in a few words: objects by their names.
+pub(crate) fn plain(value: &Value) -> String {
+    let joined = |cells: Vec<String>| cells.join(",");
+    match value {
+        Value::Null => String::new(),
+        Value::String(text) => text.clone(),
+        Value::Array(items) => joined(items.iter().map(plain).collect()),
+        Value::Object(fields) => match name(value) {
+            Some(name) => name,
+            None if fields
+                .values()
+                .any(|value| value.is_object() || value.is_array()) =>
+            {
+                value.to_string()
+            }
+            None => {
+                let pairs = fields.iter();
+                let pairs = pairs.map(|(name, value)| format!("{name}={}", plain(value)));
+                joined(pairs.collect())
+            }
+        },
+        other => other.to_string(),
+    }
+}
+
+/// Where the name of an object stands, the best first.
+const NAMES: [&str; 12] = [
+    "/hostname",
+    "/name",
+    "/metadata/name",
+    "/username",
+    "/title",
+    "/system_id",
+    "/uid",
+    "/metadata/uid",
+    "/id",
+    "/ip",
+    "/mac_address",
+    "/filename",
+];
+
+/// What people call an object, and the next call takes.
+pub(crate) fn name(value: &Value) -> Option<String> {
+    let found = NAMES.iter().filter_map(|place| value.pointer(place));
+    found.map(plain).find(|name| !name.is_empty())
+}
+
+fn in_unit(value: &Value, unit: Unit) -> String {
+    let Some(number) = value.as_f64() else {
+        return plain(value);
+    };
+    let (number, step, units) = match unit {
+        Unit::Bytes => (number, 1000.0, ["B", "kB", "MB", "GB", "TB", "PB"]),
+        Unit::Megabytes => (number * 1e6, 1000.0, ["B", "kB", "MB", "GB", "TB", "PB"]),
+        Unit::Mebibytes => (
+            number * f64::from(1 << 20),
+            1024.0,
+            ["B", "KiB", "MiB", "GiB", "TiB", "PiB"],
+        ),
+    };
+    let mut number = number;
+    let mut units = units.iter().peekable();
+    while number >= step && units.len() > 1 {
+        number /= step;
+        units.next();
+    }
+    let unit = units.next().copied().unwrap_or_default();
+    let text = format!("{number:.1}");
+    format!("{} {unit}", text.strip_suffix(".0").unwrap_or(&text))
+}
+
+/// Prefixes a cell with `'` if a spreadsheet could evaluate it. Numbers such as `-1.5` are not changed.
+fn without_formula(cell: &str) -> String {
+    const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+    let is_number = cell.parse::<f64>().is_ok_and(f64::is_finite);
+    // Some spreadsheets skip leading whitespace.
+    let is_formula =
+        cell.trim_start().starts_with(FORMULA_STARTS) || cell.starts_with(['\t', '\r']);
+    if is_formula && !is_number {
+        format!("'{cell}")
+    } else {
+        cell.to_owned()
+    }
+}
+
+/// A cell of a CSV file, as RFC 4180 has it.
+fn quoted(cell: &str) -> String {
+    if cell.contains([',', '"', '\n', '\r']) {
+        format!("\"{}\"", cell.replace('"', "\"\""))
+    } else {
+        cell.to_owned()
+    }
+}
+
+/// Numbers by their size, also within text: `node9` stands before `node10`.
+fn order(a: &Value, b: &Value) -> Ordering {
+    if let (Some(a), Some(b)) = (a.as_f64(), b.as_f64()) {
+        return a.total_cmp(&b);
+    }
+    let (a, b) = (plain(a), plain(b));
+    parts(&a).cmp(parts(&b)).then_with(|| a.cmp(&b))
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Part {
+    /// The digits without leading zeros, the shorter first.
+    Number(usize, String),
+    Letter(char),
+}
+
+fn parts(text: &str) -> impl Iterator<Item = Part> + '_ {
+    let mut rest = text;
+    std::iter::from_fn(move || {
+        let letter = rest.chars().next()?;
+        let digits = rest.len()
+            - rest
+                .trim_start_matches(|it: char| it.is_ascii_digit())
+                .len();
+        let (part, after) = rest.split_at(digits.max(letter.len_utf8()));
+        rest = after;
+        Some(if digits == 0 {
+            Part::Letter(letter.to_lowercase().next().unwrap_or(letter))
+        } else {
+            let number = part.trim_start_matches('0');
+            Part::Number(number.len(), number.to_owned())
+        })
+    })
+}
+
+/// These lines with their cells below each other. The widths count for lines that follow later.
+pub(crate) fn aligned(lines: &[Vec<String>], widths: &mut Vec<usize>) -> String {
+    let lines: Vec<Vec<String>> = lines
+        .iter()
+        .map(|line| line.iter().map(|cell| in_a_line(cell)).collect())
+        .collect();
+    for line in &lines {
+        widths.resize(widths.len().max(line.len()), 0);
+        for (width, cell) in widths.iter_mut().zip(line) {
+            *width = measure_text_width(cell).max(*width);
+        }
+    }
+    let text = lines.iter().map(|line| {
+        let cells = line.iter().zip(&*widths).map(|(cell, width)| {
+            let gap = width.saturating_sub(measure_text_width(cell));
+            format!("{cell}{}", " ".repeat(gap))
+        });
+        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
+    });
+    text.collect::<Vec<_>>().join("\n")
+}
+
+fn in_a_line(text: &str) -> String {
+    harmless(&text.replace(['\n', '\t'], " "))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn names_with_numbers_stand_in_their_order() {
+        let mut names = [
+            "node10",
+            "Node9",
+            "node09",
+            "node1.x",
+            "10.0.0.9",
+            "10.0.0.10",
+        ];
+        names.sort_by(|a, b| order(&json!(a), &json!(b)));
+        assert_eq!(
+            names,
+            [
+                "10.0.0.9",
+                "10.0.0.10",
+                "node1.x",
+                "Node9",
+                "node09",
+                "node10"
+            ]
+        );
+    }
+
+    #[test]
+    fn sizes_are_read_by_people() {
+        assert_eq!(
+            in_unit(&json!(480_103_981_056_i64), Unit::Bytes),
+            "480.1 GB"
+        );
+        assert_eq!(in_unit(&json!(8192), Unit::Mebibytes), "8 GiB");
+        assert_eq!(in_unit(&json!(0), Unit::Bytes), "0 B");
+    }
+
+    #[test]
+    fn formulas_become_text_and_numbers_stay_numbers() {
+        for cell in [
+            "=1+1", "+1+1", "-2+3", "@SUM(1)", "\tx", "\rx", " =1", "\n=1", "-inf", "＝1",
+        ] {
+            assert_eq!(without_formula(cell), format!("'{cell}"));
+        }
+        for cell in ["-1", "+1.5", "-1e3", "a=1", ""] {
+            assert_eq!(without_formula(cell), cell);
+        }
+    }
+
+    #[test]
+    fn cells_of_csv_survive_whatever_stands_in_them() {
+        assert_eq!(quoted("a \"b\", c"), "\"a \"\"b\"\", c\"");
+        assert_eq!(quoted("größer"), "größer");
+    }
+
+    #[test]
+    fn columns_are_as_wide_as_their_cells_and_letters_steer_no_terminal() {
+        let lines = [
+            ["NAME", "STATE"],
+            ["node09", "größer"],
+            ["\u{1b}[31mred", "-"],
+        ];
+        let lines = lines.map(|line| line.map(str::to_owned).to_vec());
+        let text = "NAME           STATE\nnode09         größer\n\\u{1b}[31mred  -";
+        assert_eq!(aligned(&lines, &mut Vec::new()), text);
+    }
+}

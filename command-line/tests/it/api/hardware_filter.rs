@@ -1,0 +1,64 @@
+//! Machines and images by what MAAS has no filter for.
+
+use testbed::Testbed;
+
+use crate::support::{at, run};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn machines_are_found_by_what_stands_on_them() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let maas = |words: &str| {
+        let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
+        run(at(&testbed, folder.path(), &words))
+    };
+    let deploy = "machine deploy node03 --distro-series jammy --wait";
+    assert_eq!(maas(deploy).await.0, 0);
+    for (words, names) in [
+        // The controllers of the recorded machines, and their addresses.
+        ("machines list --bmc 10.0.0.1", "node01\n"),
+        ("machines list --bmc 10.0.0.1 --status Deployed", ""),
+        ("machines find 10.0.0.1", "node01\n"),
+        ("machine get 10.10.0.22", "node02\n"),
+        ("machine get 52:54:00:00:03:01", "node03\n"),
+        ("machines list --ip 10.10.0.22", "node02\n"),
+        ("machines list --serial SN-4711", ""),
+        ("machines list --older-than 0s", "node03\n"),
+        ("machines list --older-than 30d", ""),
+    ] {
+        let (code, out, err) = maas(&format!("{words} -o name")).await;
+        assert_eq!((code, &*out), (0, names), "{words}: {err}");
+    }
+    let (_, out, _) = maas("machines list --older-than 0s").await;
+    assert!(out.contains("INSTALLED") && out.contains("T"), "{out}");
+    let (_, out, _) = maas("machines list --older-than 0s -o json").await;
+    let rows: serde_json::Value = serde_json::from_str(&out).unwrap();
+    assert!(rows[0]["installed"].is_string(), "{out}");
+    // What is changed is named by its name: addresses move on.
+    testbed.history().clear();
+    let (code, _, err) = maas("machine release 10.10.0.22").await;
+    assert_eq!(code, 1, "{err}");
+    let requests = testbed.history().requests().into_iter();
+    let changes = requests.filter(|it| it.method != "GET" && !it.path.contains("10.10.0.22"));
+    assert_eq!(changes.count(), 0);
+    // Images are as old as their newest version.
+    let (_, all, _) = maas("images list -o name").await;
+    let (_, old, _) = maas("images list --older-than 1d -o name").await;
+    assert_eq!(old, all);
+    let (_, old, _) = maas("images list --older-than 5000d -o name").await;
+    assert_eq!(old, "");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_machine_in_trouble_points_to_its_diagnosis() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let read = |name: &str| {
+        let read = ["maas", "machine", "read", name];
+        run(at(&testbed, folder.path(), &read))
+    };
+    let (_, _, err) = read("static-failed-testing").await;
+    let diagnose = "`palette-maas maas machine diagnose static-failed-testing`";
+    assert!(err.contains(diagnose), "{err}");
+    assert_eq!(read("node01").await.2, "");
+}

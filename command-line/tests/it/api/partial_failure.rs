@@ -1,0 +1,150 @@
+//! What was not done does not look done: it is named, and the command ends with 1.
+
+use testbed::Testbed;
+
+use crate::support::{at, run};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn whatever_failed_or_is_not_there_is_named() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let maas = |words: &str| {
+        let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
+        run(at(&testbed, folder.path(), &words))
+    };
+    assert_eq!(maas("tags create fleet").await.0, 0);
+    for (words, named, answer) in [
+        (
+            "machines deploy-each static-new static-retired",
+            &["static-new", "static-retired"][..],
+            "STATE_CONFLICT",
+        ),
+        ("machines release-each node01 nobody", &["nobody"], "p77gwg"),
+        ("machines delete-each nobody", &["nobody"], "true"),
+        ("machines release-many node01 nobody", &["nobody"], ""),
+        (
+            "machines release machines=node01 machines=nobody",
+            &["nobody"],
+            "",
+        ),
+        ("machines set-zone zone-b node01 nobody", &["nobody"], ""),
+        (
+            "tags update-nodes fleet --add node01 --add nobody",
+            &["nobody"],
+            "added: 1",
+        ),
+        (
+            "tags update-nodes fleet --remove nobody.at.all",
+            &["nobody.at.all"],
+            "removed: 0",
+        ),
+        (
+            "machines power-parameters --system-ids node01 --system-ids nobody",
+            &["nobody"],
+            "p77gwg",
+        ),
+        ("machine delete nobody", &["nobody"], "false"),
+        ("machine get nobody", &["nobody"], ""),
+        ("machine power-off node04", &["node04"], ""),
+        ("tags delete nowhere", &["nowhere"], "false"),
+    ] {
+        let (code, out, err) = maas(words).await;
+        assert_eq!(code, 1, "{words}: {out}{err}");
+        assert!(
+            named.iter().all(|name| err.contains(name)),
+            "{words}: {err}"
+        );
+        // It may stand among the names that there are.
+        assert!(!err.contains("palette-maas: node01"), "{words}: {err}");
+        assert!(out.contains(answer), "{words}: {out}");
+    }
+    let node = testbed.region().machine_named("node01").unwrap();
+    assert_ne!(node.zone, "zone-b", "set-zone moves all or none");
+
+    // A script that runs twice says that it does not mind.
+    for words in [
+        "tags delete nowhere --ignore-not-found",
+        "machine delete nobody --ignore-not-found",
+        "machines delete-each nobody --ignore-not-found",
+        // A machine that is gone has lost its tags.
+        "tags update-nodes fleet --remove abcdef",
+    ] {
+        let (code, _, err) = maas(words).await;
+        assert_eq!((code, &*err), (0, ""), "{words}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_names_of_one_call_are_those_of_the_next() {
+    let testbed = Testbed::builder().machines(300).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |words: &[&str]| run(at(&testbed, folder.path(), words));
+    let ready = [
+        "maas", "machines", "list", "--status", "Ready", "-o", "name",
+    ];
+    let (_, names, _) = palette_maas(&ready).await;
+    let names: Vec<&str> = names.lines().collect();
+    assert!(names.len() > 200);
+    let (code, _, err) = palette_maas(&["maas", "tags", "create", "fleet"]).await;
+    assert_eq!(code, 0, "{err}");
+
+    let mut words = vec!["maas", "tags", "update-nodes", "fleet"];
+    words.extend(names.iter().flat_map(|name| ["--add", name]));
+    testbed.history().clear();
+    let (code, out, err) = palette_maas(&words).await;
+    assert_eq!(code, 0, "{err}");
+    assert!(out.contains(&format!("added: {}", names.len())), "{out}");
+    let sent = testbed.history().requests().len();
+    assert!(sent <= 12, "{sent} requests");
+
+    // Also where a call is about one machine, and would take its absence for its success.
+    let (code, out, err) = palette_maas(&["maas", "machine", "delete", names[0]]).await;
+    assert_eq!((code, &*out), (0, "true\n"), "{err}");
+    assert!(testbed.region().machine_named(names[0]).is_none());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_system_id_is_meant_before_a_host_name() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |words: &[&str]| run(at(&testbed, folder.path(), words));
+    let node = testbed.region().machine_named("node01").unwrap();
+    let rename = [
+        "maas",
+        "machine",
+        "update",
+        "node02",
+        "--hostname",
+        &node.system_id,
+    ];
+    let (code, _, err) = palette_maas(&rename).await;
+    assert_eq!(code, 0, "{err}");
+    let get = ["maas", "machine", "get", &node.system_id, "-o", "name"];
+    assert_eq!(palette_maas(&get).await.1, "node01\n");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_message_names_what_is_missing_not_what_is_new() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    for (words, missing) in [
+        ("vlans create nowhere 20", "nowhere"),
+        ("interfaces create-vlan node99 eth0 ten", "node99"),
+        ("ssh-keys delete 99", "99"),
+        ("vlan get fabric-lab 77", "77"),
+    ] {
+        let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();
+        let (code, _, err) = run(at(&testbed, folder.path(), &words)).await;
+        let named = format!("palette-maas: {missing}: ");
+        assert!(code == 1 && err.starts_with(&named), "{words:?}: {err}");
+    }
+    // Nothing is found, and nothing is written.
+    for words in [
+        &["maas", "events", "query", "--hostname", "nobody"][..],
+        &["maas", "machines", "list", "--hostname", "nobody"],
+    ] {
+        let words = [words, &["-o", "name"]].concat();
+        let (code, out, _) = run(at(&testbed, folder.path(), &words)).await;
+        assert_eq!((code, &*out), (0, ""), "{words:?}");
+    }
+}

@@ -1,0 +1,531 @@
+//! The main job.
+
+use std::io::{BufRead, BufReader};
+use std::path::Path;
+use std::process::Command;
+
+use testbed::Testbed;
+
+use crate::support::{at, command, run, said};
+
+/// Runs a script of `examples/shell`, and gives what it printed.
+fn example(script: &str) -> String {
+    let program = Path::new(env!("CARGO_BIN_EXE_palette-maas"));
+    let path = std::env::var("PATH").unwrap();
+    let folder = program.parent().unwrap().display();
+    let examples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/shell");
+    let output = Command::new("bash")
+        .arg(examples.join(script))
+        .env("PATH", format!("{folder}:{path}"))
+        .output()
+        .unwrap();
+    let (code, out, err) = said(&output);
+    assert_eq!(code, 0, "{out}\n{err}");
+    out + &err
+}
+
+#[test]
+fn the_examples_do_their_jobs() {
+    let said = example("cluster.sh");
+    assert!(said.contains("edge-lab is running and healthy"), "{said}");
+    assert!(said.contains("edge-lab is deleted"), "{said}");
+    let said = example("machines.sh");
+    assert!(
+        said.contains("memtester failed (exit 1): bit 3 is stuck"),
+        "{said}"
+    );
+    assert!(said.matches(" Deployed ").count() >= 10, "{said}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_plan_says_by_its_exit_code_whether_something_is_to_do() {
+    let testbed = Testbed::builder()
+        .speed(3000.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    assert_eq!(palette_maas(&["init", "cluster", "lab"]).await.0, 0);
+    let (code, _, err) = palette_maas(&["init", "cluster", "lab"]).await;
+    assert!(code == 1 && err.contains("exists already"), "{err}");
+
+    let plan = ["plan", "cluster.yaml", "--detailed-exitcode"];
+    let (code, out, err) = palette_maas(&plan).await;
+    assert_eq!(code, 2, "{err}");
+    let (maas, palette) = (testbed.maas_url(), testbed.palette_url());
+    let place = format!("On MAAS {maas} and Palette {palette} in the project Default:\n");
+    let plan_of_lab = out.strip_prefix(&place).unwrap();
+    assert!(plan_of_lab.starts_with("lab will be created; "), "{out}");
+    // Nobody is asked where there is no terminal, and nothing begins.
+    let (code, _, err) = palette_maas(&["apply", "cluster.yaml"]).await;
+    assert!(code == 1 && err.contains("--yes"), "{err}");
+    assert_eq!(palette_maas(&["status", "-o", "name"]).await.1.trim(), "");
+
+    let (code, out, err) = palette_maas(&["apply", "cluster.yaml", "--yes", "-o", "json"]).await;
+    assert_eq!(code, 0, "{err}");
+    let applied: serde_json::Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(applied["is_new"], true);
+    assert_eq!(palette_maas(&plan).await.0, 0);
+    // The description of the cluster is a document that changes nothing.
+    let (_, described, _) = palette_maas(&["describe", "lab"]).await;
+    std::fs::write(folder.path().join("described.yaml"), described).unwrap();
+    let (code, out, _) = palette_maas(&["plan", "described.yaml", "--detailed-exitcode"]).await;
+    assert_eq!(code, 0, "{out}");
+    assert_eq!(palette_maas(&["delete", "lab", "--yes"]).await.0, 0);
+    let gone = palette_maas(&["delete", "lab", "--yes", "--ignore-not-found"]).await;
+    assert_eq!(gone.0, 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pools_are_known_by_their_name_also_without_palette() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let command = |arguments: &[&str]| {
+        let mut command = at(&testbed, folder.path(), arguments);
+        for name in ["PALETTE_URL", "PALETTE_API_KEY", "PALETTE_PROJECT"] {
+            command.env_remove(name);
+        }
+        command
+    };
+    let on_maas = async |arguments: &[&str]| run(command(arguments)).await;
+    on_maas(&["init", "pools"]).await;
+    assert_eq!(on_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
+    assert_eq!(on_maas(&["status", "-o", "name"]).await.1, "lab\n");
+    // Where there is Palette, a script that deletes a cluster means no pools of its name.
+    let cluster = ["delete", "lab", "--yes", "--ignore-not-found"];
+    let cluster = at(&testbed, folder.path(), &cluster);
+    assert_eq!(run(cluster).await.0, 0);
+    assert_eq!(on_maas(&["status", "-o", "name"]).await.1, "lab\n");
+    let (code, out, err) = on_maas(&["delete", "lab", "--yes"]).await;
+    assert!(code == 0 && out.contains("lab: MAAS has"), "{out}{err}");
+    let (code, _, err) = on_maas(&["delete", "lab", "--yes"]).await;
+    assert!(code == 1 && err.contains("NOT_FOUND"), "{err}");
+    let again = ["delete", "lab", "--yes", "--ignore-not-found"];
+    assert_eq!(on_maas(&again).await.0, 0);
+    let mut elsewhere = command(&again);
+    elsewhere.env("MAAS_URL", "http://127.0.0.1:9/MAAS");
+    let (code, _, err) = run(elsewhere).await;
+    assert!(code == 1 && err.contains("CONNECT"), "{err}");
+}
+
+/// Palette may have another cluster of that name.
+#[tokio::test(flavor = "multi_thread")]
+async fn nothing_is_forced_away_that_cluster_api_keeps() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    run(at(&testbed, folder.path(), &["init", "cluster", "edge"])).await;
+    let file = folder.path().join("cluster.yaml");
+    let text = std::fs::read_to_string(&file).unwrap();
+    std::fs::write(&file, format!("{text}\nmanaged_by: cluster_api\n")).unwrap();
+    testbed.history().clear();
+    let forced = ["delete", "cluster.yaml", "--force", "why", "--yes"];
+    let (code, _, err) = run(at(&testbed, folder.path(), &forced)).await;
+    assert!(code == 1 && err.contains("kubeconfig"), "{err}");
+    assert_eq!(testbed.history().requests().len(), 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_document_can_be_checked_at_any_time() {
+    let testbed = Testbed::builder()
+        .speed(200.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let check = ["check", "cluster.yaml"];
+    palette_maas(&["init", "cluster", "lab"]).await;
+    let (code, out, err) = palette_maas(&check).await;
+    assert!(
+        code == 0 && out.contains("lab will be created"),
+        "{out}{err}"
+    );
+    let file = folder.path().join("cluster.yaml");
+    let text = std::fs::read_to_string(&file).unwrap();
+
+    let apply = at(&testbed, folder.path(), &["apply", "cluster.yaml", "--yes"]);
+    let applying = tokio::spawn(run(apply));
+    while palette_maas(&["status", "lab"]).await.0 != 0 {}
+    let (code, out, err) = palette_maas(&["plan", "cluster.yaml", "--detailed-exitcode"]).await;
+    assert_eq!(code, 2, "{out}{err}");
+    assert!(out.contains("\nlab is still being created"), "{out}");
+    let (code, _, err) = palette_maas(&["kubeconfig", "lab"]).await;
+    assert!(
+        code == 1 && err.contains("lab has no kubeconfig yet"),
+        "{err}"
+    );
+    assert_eq!(palette_maas(&check).await.0, 0);
+    testbed.clock().set_speed(3000.0).unwrap();
+    assert_eq!(applying.await.unwrap().0, 0);
+
+    let (code, out, _) = palette_maas(&check).await;
+    assert!(code == 0 && out.contains("lab is as described"), "{out}");
+    std::fs::write(
+        &file,
+        text.replace("name: lab\n", "name: lab\ndescription: One\n"),
+    )
+    .unwrap();
+    assert_eq!(palette_maas(&check).await.0, 0);
+    let elsewhere = text.replace("domain: ", "domain: not-");
+    std::fs::write(&file, elsewhere).unwrap();
+    let (code, out, _) = palette_maas(&check).await;
+    assert!(code == 1 && out.contains("domain"), "{out}");
+    // What MAAS lacks for Cluster API is known without a management cluster.
+    let cluster_api = format!("{text}\nmanaged_by: cluster_api\n");
+    std::fs::write(&file, cluster_api.replace("name: lab\n", "name: other\n")).unwrap();
+    let (_, out, _) = palette_maas(&check).await;
+    assert!(out.contains("no management cluster was asked"), "{out}");
+    assert!(out.contains("management.kubeconfig"), "{out}");
+    let named = ["check", "cluster.yaml", "--management", "none.kubeconfig"];
+    let (code, out, err) = palette_maas(&named).await;
+    assert!(
+        code == 1 && out.is_empty() && err.contains("none.kubeconfig"),
+        "{err}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_same_commands_know_pools_of_machines() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let plan = ["plan", example, "--detailed-exitcode"];
+    let (code, out, err) = palette_maas(&plan).await;
+    assert!(code == 2 && out.contains("for storage"), "{out}{err}");
+    let (code, out, err) = palette_maas(&["apply", example, "--yes"]).await;
+    assert!(code == 0 && out.contains("5 machines"), "{err}");
+    assert!(!err.contains('\u{1b}') && !err.contains('\r'), "{err:?}");
+    assert_eq!(palette_maas(&plan).await.0, 0);
+    let (_, out, _) = palette_maas(&["status", example, "-o", "name"]).await;
+    assert_eq!(out.lines().count(), 5);
+    let machine = out.lines().next().unwrap().to_owned();
+    for words in [
+        &["pools", "pause", "lab"][..],
+        &["pools", "maintenance", &machine],
+        &["pools", "maintenance", &machine, "--end"],
+        &["pools", "remove", example, &machine],
+    ] {
+        let (code, _, err) = palette_maas(words).await;
+        assert!(
+            code == 0 && (err.contains("lab") || err.contains(&machine)),
+            "{err}"
+        );
+    }
+    let (code, _, err) = palette_maas(&["apply", example, "--yes"]).await;
+    assert!(code == 1 && err.contains("lab is paused since"), "{err}");
+    let (_, out, _) = palette_maas(&["status", example]).await;
+    assert!(
+        out.contains("pools resume lab") && out.contains("cordoned"),
+        "{out}"
+    );
+    assert_eq!(palette_maas(&["pools", "resume", "lab"]).await.0, 0);
+    assert_eq!(palette_maas(&["apply", example, "--yes"]).await.0, 0);
+    let (_, out, _) = palette_maas(&["status", example, "-o", "name"]).await;
+    assert!(out.lines().count() == 5 && !out.contains(&machine), "{out}");
+    let (code, _, err) = palette_maas(&["pools", "maintenance"]).await;
+    assert!(code != 0 && err.contains("--zone"), "{err}");
+    assert_eq!(palette_maas(&["delete", example, "--yes"]).await.0, 0);
+    assert!(testbed.leftovers().is_empty());
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn pools_are_watched_until_ctrl_c_and_commands_prepare_their_machines() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
+    let hook = "test -n \"$MACHINE_ADDRESSES\" && echo $MACHINE_POOL >> came";
+    let watch = ["apply", example, "--yes", "--watch", "--after-deploy", hook];
+    let mut apply = at(&testbed, folder.path(), &watch);
+    let ended = tokio::task::spawn_blocking(move || {
+        let mut child = apply.spawn().unwrap();
+        let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
+        let kept = lines.find(|line| line.as_ref().unwrap().contains("all is as described"));
+        assert!(kept.is_some());
+        let process = rustix::process::Pid::from_child(&child);
+        rustix::process::kill_process(process, rustix::process::Signal::INT).unwrap();
+        child.wait().unwrap().code()
+    });
+    assert_eq!(ended.await.unwrap(), Some(130));
+    let came = std::fs::read_to_string(folder.path().join("came")).unwrap();
+    let count = |pool: &str| came.lines().filter(|line| *line == pool).count();
+    assert!(count("storage") == 3 && count("compute") == 2, "{came}");
+    let delete = [
+        "delete",
+        example,
+        "--yes",
+        "--before-release",
+        "echo >> went",
+    ];
+    assert_eq!(run(at(&testbed, folder.path(), &delete)).await.0, 0);
+    let went = std::fs::read_to_string(folder.path().join("went")).unwrap();
+    assert_eq!(went.lines().count(), 5);
+}
+
+/// Runs a command until a line says this, and presses Ctrl-C. Gives the exit code and what it said from there on.
+#[cfg(unix)]
+async fn interrupted(command: Command, until: &'static str) -> (Option<i32>, String) {
+    stopped(command, until, rustix::process::Signal::INT).await
+}
+
+/// The same with another signal.
+#[cfg(unix)]
+async fn stopped(
+    mut command: Command,
+    until: &'static str,
+    signal: rustix::process::Signal,
+) -> (Option<i32>, String) {
+    let ended = tokio::task::spawn_blocking(move || {
+        let mut child = command.spawn().unwrap();
+        let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
+        let begun = lines.find(|line| line.as_ref().unwrap().contains(until));
+        assert!(begun.is_some());
+        let process = rustix::process::Pid::from_child(&child);
+        rustix::process::kill_process(process, signal).unwrap();
+        let rest: Vec<String> = lines.map(Result::unwrap).collect();
+        (child.wait().unwrap().code(), rest.join("\n"))
+    });
+    ended.await.unwrap()
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn ctrl_c_ends_at_once_and_names_what_there_is() {
+    let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    run(at(&testbed, folder.path(), &["init", "cluster", "lab"])).await;
+    let apply = ["apply", "cluster.yaml", "--yes", "--report", "run.html"];
+    let apply = at(&testbed, folder.path(), &apply);
+    let (code, rest) = interrupted(apply, "+ cluster lab").await;
+    assert_eq!(code, Some(130));
+    // The way on is a command.
+    assert!(rest.contains("`palette-maas delete lab`"), "{rest}");
+    assert!(
+        rest.contains("`palette-maas apply` with the same document"),
+        "{rest}"
+    );
+    assert!(!rest.contains("DELETE /"), "{rest}");
+    // Just then one wants to know what happened, and when.
+    let page = std::fs::read_to_string(folder.path().join("run.html")).unwrap();
+    let year = testbed.clock().now().to_string()[..5].to_owned();
+    assert!(page.contains("<pre>Stopped before its end</pre>"), "{page}");
+    assert!(page.contains("creating the cluster lab") && page.contains(&format!("<p>{year}")));
+    // What was begun can be taken back.
+    let (code, out, err) = run(at(&testbed, folder.path(), &["delete", "lab", "--yes"])).await;
+    assert_eq!(code, 0, "{out}\n{err}");
+}
+
+/// `--yes` accepts the plan, and `--approve-repave` that nodes go. Whoever stops it then is told of no command that would take a new node away.
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn nodes_are_replaced_with_an_approval_and_nobody_is_told_to_release_a_ready_one() {
+    let testbed = Testbed::builder()
+        .speed(1500.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    palette_maas(&["init", "cluster", "lab"]).await;
+    let apply = ["apply", "cluster.yaml", "--yes"];
+    assert_eq!(palette_maas(&apply).await.0, 0);
+    let nodes = async || palette_maas(&["status", "lab", "-o", "name"]).await.1;
+    let before = nodes().await;
+    let file = folder.path().join("cluster.yaml");
+    let text = std::fs::read_to_string(&file).unwrap();
+    let lines = text.lines().filter(|line| !line.starts_with("ssh_keys"));
+    let mut text = lines.collect::<Vec<_>>().join("\n");
+    text.push_str("\nssh_keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA]\n");
+    std::fs::write(&file, text).unwrap();
+
+    let (code, _, err) = palette_maas(&apply).await;
+    assert_eq!(code, 1, "{err}");
+    assert!(err.contains("approve it with `--approve-repave`"), "{err}");
+    let names = before.lines();
+    assert!(names.clone().count() > 1 && names.clone().all(|node| err.contains(node)));
+    assert_eq!(nodes().await, before);
+
+    let approved = at(
+        &testbed,
+        folder.path(),
+        &["apply", "cluster.yaml", "--yes", "--approve-repave"],
+    );
+    let (code, rest) = interrupted(approved, "of control-plane is ready").await;
+    assert_eq!(code, Some(130));
+    assert!(
+        rest.contains("machine ") && !rest.contains(" release "),
+        "{rest}"
+    );
+    // What is left of it is approved already.
+    let (code, _, err) = palette_maas(&apply).await;
+    assert_eq!(code, 0, "{err}");
+    assert_ne!(nodes().await, before);
+}
+
+#[test]
+fn what_cannot_be_used_is_one_line_that_says_what_to_do() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("list.yaml"), "- a\n").unwrap();
+    for (arguments, expected) in [
+        (&["apply", "missing.yaml"][..], "palette-maas init cluster"),
+        (&["apply", "."], "list.yaml:1:1"),
+        (&["check", "list.yaml"], "list.yaml"),
+        (&["status"], "palette-maas login"),
+        (
+            &["status", "--profile", "lab"],
+            "palette-maas login --profile lab",
+        ),
+        (&["simulate", "--stop"], "palette-maas simulate"),
+        (&["simulate", "--background", "--speed", "-1"], "speed"),
+        (&["stauts"], "'status'"),
+        (&["plan"], "<FILE>"),
+    ] {
+        let (code, out, err) = said(&command(folder.path(), arguments).output().unwrap());
+        // A shell that has wanted new servers forgets its old ones.
+        let is_start = arguments.contains(&"--background");
+        let lines: Vec<&str> = out.lines().collect();
+        assert_eq!(
+            (code, lines.len()),
+            (1, usize::from(is_start)),
+            "{arguments:?}: {out}{err}"
+        );
+        assert!(
+            !is_start || lines[0].starts_with("export MAAS_URL= "),
+            "{out}"
+        );
+        assert!(err.contains(expected), "{arguments:?}: {err}");
+        assert!(!err.contains("panicked"), "{err}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_gateway_is_upgraded_to_what_palette_offers() {
+    let testbed = Testbed::builder()
+        .speed(3000.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let upgrade = ["gateway", "upgrade", "maas-gateway", "--yes"];
+    let palette_maas = || run(at(&testbed, folder.path(), &upgrade));
+    let (code, _, err) = palette_maas().await;
+    assert!(code == 0 && err.contains("is up to date"), "{err}");
+    testbed.palette().offer_gateway_upgrade();
+    let (code, _, err) = palette_maas().await;
+    assert!(code == 0 && err.contains("maas-gateway runs"), "{err}");
+}
+
+/// The same command, started by another program.
+#[cfg(target_os = "linux")]
+fn through(program: &[&str], command: &Command) -> Command {
+    let mut through = Command::new(program[0]);
+    through.args(&program[1..]);
+    through.arg(command.get_program()).args(command.get_args());
+    through.current_dir(command.get_current_dir().unwrap());
+    for (name, value) in command.get_envs() {
+        match value {
+            Some(value) => through.env(name, value),
+            None => through.env_remove(name),
+        };
+    }
+    let pipe = std::process::Stdio::piped;
+    through
+        .stdin(std::process::Stdio::null())
+        .stdout(pipe())
+        .stderr(pipe());
+    through
+}
+
+/// A terminal that is closed leaves in the log what Ctrl-C does. `nohup` has the program go on.
+#[cfg(target_os = "linux")]
+#[tokio::test(flavor = "multi_thread")]
+async fn a_closed_terminal_leaves_what_there_is_in_the_log() {
+    let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let pools =
+        "schema_version: 1\nname: lab\npools:\n  - {name: web, size: 2, image: ubuntu/jammy}\n";
+    std::fs::write(folder.path().join("pools.yaml"), pools).unwrap();
+    let hangup = rustix::process::Signal::HUP;
+    let apply = at(
+        &testbed,
+        folder.path(),
+        &["apply", "pools.yaml", "--yes", "--verbose"],
+    );
+    // Whoever runs these tests may have it ignored, which programs inherit.
+    let apply = through(&["env", "--default-signal=HUP"], &apply);
+    let (code, rest) = stopped(apply, "taking ", hangup).await;
+    assert_eq!(code, Some(130));
+    assert!(rest.contains("Stopped. What there is now:"), "{rest}");
+
+    testbed.clock().set_speed(3000.0).unwrap();
+    let apply = at(&testbed, folder.path(), &["apply", "pools.yaml", "--yes"]);
+    let nohup = through(&["nohup"], &apply);
+    let (code, rest) = stopped(nohup, "looking at ", hangup).await;
+    assert_eq!(code, Some(0), "{rest}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn each_node_has_one_line_and_the_rest_is_for_those_who_ask() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let pools = |size: u32| {
+        let text = format!(
+            "schema_version: 1\nname: lab\npools:\n  - {{name: web, size: {size}, image: ubuntu/jammy}}\n"
+        );
+        std::fs::write(folder.path().join("pools.yaml"), text).unwrap();
+    };
+    pools(4);
+    let (code, _, err) = palette_maas(&["apply", "pools.yaml", "--yes"]).await;
+    assert_eq!(code, 0, "{err}");
+    let (_, names, _) = palette_maas(&["status", "lab", "-o", "name"]).await;
+    assert_eq!(names.lines().count(), 4);
+    let began = err.split("looking at the machines").nth(1).unwrap();
+    for name in names.lines() {
+        assert_eq!(began.matches(name).count(), 1, "{err}");
+    }
+    pools(6);
+    let (code, _, err) = palette_maas(&["apply", "pools.yaml", "--yes", "-v"]).await;
+    assert!(code == 0 && err.contains("Allocated → Deploying"), "{err}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pool_of_a_cluster_gets_another_size_in_one_line() {
+    let testbed = Testbed::builder()
+        .speed(3000.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    palette_maas(&["init", "cluster", "lab"]).await;
+    assert_eq!(palette_maas(&["apply", "cluster.yaml", "--yes"]).await.0, 0);
+    let (code, _, err) = palette_maas(&["scale", "lab", "nodes", "2", "--yes"]).await;
+    assert!(code == 1 && err.contains("there are: workers"), "{err}");
+    let (code, _, err) = palette_maas(&["scale", "lab", "workers", "2", "--yes"]).await;
+    assert!(code == 0 && err.contains("`size: 2`"), "{err}");
+    assert_eq!(
+        palette_maas(&["status", "lab", "-o", "name"])
+            .await
+            .1
+            .lines()
+            .count(),
+        3
+    );
+    // The only pool needs no name, and nothing is asked where there is no terminal.
+    let (code, _, err) = palette_maas(&["scale", "lab", "1"]).await;
+    assert!(code == 1 && err.contains("--yes"), "{err}");
+
+    let write = ["kubeconfig", "lab", "-o", "lab.kubeconfig"];
+    let (code, out, err) = palette_maas(&write).await;
+    assert_eq!((code, &*out), (0, ""), "{err}");
+    let text = std::fs::read_to_string(folder.path().join("lab.kubeconfig")).unwrap();
+    assert!(text.contains("clusters:"), "{text}");
+}

@@ -1,0 +1,161 @@
+//! What shells are answered while somebody types.
+
+use std::net::TcpListener;
+use std::time::{Duration, Instant};
+
+use testbed::Testbed;
+
+use crate::support::{at, command, run};
+
+/// What fish is offered after these words, without the explanations.
+fn offered(answer: &str) -> Vec<&str> {
+    let lines = answer.lines().map(|line| line.split('\t').next().unwrap());
+    lines.collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn every_level_is_completed_with_what_there_is() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("cluster.yaml"), "").unwrap();
+    std::fs::write(folder.path().join("notes.txt"), "").unwrap();
+    let login = at(&testbed, folder.path(), &["login", "--profile", "lab"]);
+    assert_eq!(run(login).await.0, 0);
+    for (line, expected) in [
+        ("ma", &["manifests", "maas"][..]),
+        ("maas machine power_par", &["power-parameters"]),
+        ("maas machine deploy node02 --dist", &["--distro-series"]),
+        ("maas machine deploy node0", &["node01", "node09"]),
+        (
+            "maas machine deploy node02 --distro-series ubuntu/j",
+            &["ubuntu/jammy"],
+        ),
+        ("maas machines list --status Failed-t", &["Failed-testing"]),
+        (
+            "maas machines list --zone ",
+            &["default", "zone-a", "zone-b"],
+        ),
+        ("maas machines list --pool=def", &["--pool=default"]),
+        ("maas machines list --tags s", &["ssd"]),
+        ("maas machines list --sort-by -s", &["-status", "-storage"]),
+        ("maas machines list -o custom", &["custom-columns="]),
+        (
+            "maas machines list -o csv=name,po",
+            &["csv=name,power", "csv=name,pool"],
+        ),
+        // The interfaces of that machine alone.
+        ("maas interfaces get node01 ", &["eth0"]),
+        ("maas subnets get ", &["lab-ten"]),
+        ("palette cluster-profiles get ", &[]),
+        ("gateway upgrade ", &["maas-gateway"]),
+        ("pools maintenance --zone zone-", &["zone-a", "zone-b"]),
+        ("apply c", &["cluster.yaml"]),
+        ("delete ", &["cluster.yaml"]),
+        (
+            "maas machine deploy node02 --user-data @no",
+            &["@notes.txt"],
+        ),
+        ("plan cluster.yaml -o h", &["html"]),
+        ("status -o h", &[]),
+        ("status --profile ", &["lab"]),
+        ("completion z", &["zsh"]),
+        ("maas nonsense ", &[]),
+    ] {
+        let words = line.split(' ');
+        let words: Vec<&str> = ["completion", "fish", "--", "palette-maas"]
+            .into_iter()
+            .chain(words)
+            .collect();
+        let (code, out, err) = run(at(&testbed, folder.path(), &words)).await;
+        assert_eq!((code, &*err), (0, ""), "{line}");
+        let offered = offered(&out);
+        let is_there = |name: &&&str| offered.contains(*name);
+        assert_eq!(
+            expected.iter().filter(is_there).count(),
+            expected.len(),
+            "{line}: {offered:?}"
+        );
+        let is_option = |name: &&str| name.starts_with("--");
+        assert!(
+            !line.ends_with(' ') || !offered.iter().any(is_option),
+            "{line}: {offered:?}"
+        );
+    }
+    // The servers of the profile on the line, not those of the environment.
+    let words = [
+        "completion",
+        "fish",
+        "--",
+        "palette-maas",
+        "--profile",
+        "lab",
+        "maas",
+        "zones",
+        "get",
+        "zone-",
+    ];
+    let (_, out, _) = run(command(folder.path(), &words)).await;
+    assert_eq!(offered(&out), ["zone-a", "zone-b"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nothing_is_offered_where_no_server_answers() {
+    let folder = tempfile::tempdir().unwrap();
+    let silent = TcpListener::bind("127.0.0.1:0").unwrap();
+    let words = [
+        "completion",
+        "fish",
+        "--",
+        "palette-maas",
+        "maas",
+        "machine",
+        "deploy",
+        "no",
+    ];
+    let mut ask = command(folder.path(), &words);
+    ask.env(
+        "MAAS_URL",
+        format!("http://{}/MAAS", silent.local_addr().unwrap()),
+    )
+    .env("MAAS_API_KEY", "a:b:c");
+    let begin = Instant::now();
+    assert_eq!(run(ask).await, (0, String::new(), String::new()));
+    assert!(
+        begin.elapsed() < Duration::from_secs(5),
+        "{:?}",
+        begin.elapsed()
+    );
+    let unknown = command(folder.path(), &words);
+    assert_eq!(run(unknown).await, (0, String::new(), String::new()));
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn bash_asks_and_inserts_the_answer() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let zone = ["maas", "zones", "create", "up stairs"];
+    assert_eq!(run(at(&testbed, folder.path(), &zone)).await.0, 0);
+    let program = env!("CARGO_BIN_EXE_palette-maas");
+    for (typed, replaced, expected) in [
+        ("maas machine depl", "depl", "deploy "),
+        (
+            "maas machines list --zone=zone-a --pool=def",
+            "def",
+            "default ",
+        ),
+        ("maas zones get up", "up", "up\\ stairs "),
+        ("maas zones get \"up", "up", "up stairs"),
+    ] {
+        let script = format!(
+            "eval \"$({program} completion bash)\"\n\
+             COMP_LINE='{program} {typed}'; COMP_POINT=${{#COMP_LINE}}; COMP_WORDS=({program})\n\
+             _palette_maas palette-maas '{replaced}' ''; printf '%s\\n' \"${{COMPREPLY[@]}}\""
+        );
+        let mut bash = std::process::Command::new("bash");
+        bash.args(["--norc", "-c", &script])
+            .envs(testbed.environment().unwrap());
+        let (_, out, err) = run(bash).await;
+        assert_eq!(out, format!("{expected}\n"), "{typed}: {err}");
+    }
+}

@@ -1,0 +1,82 @@
+//! `palette-maas doctor`.
+
+use serde_json::Value;
+use testbed::{Fault, FaultKind, Testbed};
+
+use crate::support::{at, command, run};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn servers_are_asked_and_nothing_is_changed() {
+    let testbed = Testbed::builder()
+        .speed(3000.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| at(&testbed, folder.path(), arguments);
+    for words in [
+        &["init", "cluster", "lab"][..],
+        &["apply", "cluster.yaml", "--yes"],
+    ] {
+        let (code, _, err) = run(palette_maas(words)).await;
+        assert_eq!(code, 0, "{err}");
+    }
+    testbed.history().clear();
+    let (code, out, err) = run(palette_maas(&["doctor", "-o", "json"])).await;
+    assert!(
+        code == 0 && err.contains("answered as expected"),
+        "{out}{err}"
+    );
+    let rows: Vec<Value> = serde_json::from_str(&out).unwrap();
+    let calls: Vec<&str> = rows.iter().filter_map(|row| row["call"].as_str()).collect();
+    for call in ["machines.list", "cluster.overview", "node_pool.machines"] {
+        assert!(calls.contains(&call), "{calls:?}");
+    }
+    let reads = ["/search", "/validate/repave", "/dashboard/clusterprofiles"];
+    let requests = testbed.history().requests().into_iter();
+    let changes =
+        requests.filter(|it| it.method != "GET" && !reads.iter().any(|end| it.path.ends_with(end)));
+    assert_eq!(
+        changes.map(|it| it.path).collect::<Vec<_>>(),
+        Vec::<String>::new()
+    );
+    for key in [testbed.maas_api_key(), &testbed.palette_api_key()] {
+        assert!(!out.contains(key) && !err.contains(key));
+    }
+
+    // What differs is named, and the rest goes on.
+    let fault = Fault::new("GET", "/MAAS/api/2.0/subnets/", FaultKind::Garbage);
+    testbed.faults().order(fault.times(9));
+    let (code, out, err) = run(palette_maas(&["doctor"])).await;
+    assert!(code == 1 && err.contains("1 of "), "{err}");
+    let failed: Vec<&str> = out.lines().filter(|line| line.contains("failed")).collect();
+    assert!(
+        failed.len() == 1 && failed[0].contains("subnets.list"),
+        "{out}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn either_server_is_enough() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    for (first, other) in [("MAAS", "PALETTE"), ("PALETTE", "MAAS")] {
+        let mut doctor = at(&testbed, folder.path(), &["doctor", "-o", "csv"]);
+        for part in ["URL", "API_KEY"] {
+            doctor.env_remove(format!("{other}_{part}"));
+        }
+        let (code, out, err) = run(doctor).await;
+        assert_eq!(code, 0, "{first}: {err}");
+        let servers = out
+            .lines()
+            .skip(1)
+            .map(|line| line.split(',').next().unwrap());
+        assert!(
+            servers.map(str::to_uppercase).all(|server| server == first),
+            "{out}"
+        );
+    }
+    let (code, _, err) = run(command(folder.path(), &["doctor"])).await;
+    assert!(code == 1 && err.contains("no servers are known"), "{err}");
+}

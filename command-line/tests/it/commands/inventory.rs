@@ -1,0 +1,187 @@
+//! The inventory, as Ansible reads it in `bindings-python/tests/test_command.py`.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+use testbed::{Fault, FaultKind, Testbed};
+
+use crate::support::{at, run};
+
+/// The inventory with these options, and what stands on standard error.
+async fn inventory(testbed: &Testbed, folder: &Path, options: &[&str]) -> (Value, String) {
+    let arguments = [&["inventory"], options].concat();
+    let (code, out, err) = run(at(testbed, folder, &arguments)).await;
+    assert_eq!(code, 0, "{err}");
+    (serde_json::from_str(&out).unwrap(), err)
+}
+
+fn hosts(inventory: &Value) -> Vec<&str> {
+    let hosts = inventory["all"]["hosts"].as_array().unwrap().iter();
+    hosts.map(|host| host.as_str().unwrap()).collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deployed_machines_are_grouped_by_what_is_known_of_them() {
+    let testbed = Testbed::builder()
+        // Two zones whose names are the same to Ansible.
+        .objects([("zones/", json!([{"name": "zone_b", "description": ""}]))])
+        .start()
+        .await
+        .unwrap();
+    let region = testbed.region();
+    let machine = region.machine_named("static-deployed-admin").unwrap();
+    let node = [("palette-maas.node", "lab/web/web-1")];
+    region.annotate(&machine.system_id, node).unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let (inventory, err) = inventory(&testbed, folder.path(), &["--list"]).await;
+    assert_eq!(err, "");
+    let hosts = inventory["pool_pool_a"]["hosts"].as_array().unwrap();
+    assert!(hosts.contains(&"static-deployed".into()), "{inventory}");
+    for group in [
+        "zone_zone_b___2d",
+        "domain_maas",
+        "pools_lab",
+        "pools_lab__web",
+    ] {
+        let hosts = inventory[group]["hosts"].as_array();
+        let is_in = hosts.is_some_and(|it| it.contains(&"static-deployed-admin".into()));
+        assert!(is_in, "{group}: {inventory}");
+    }
+    let host = ["inventory", "--host", "static-deployed"];
+    let (_, out, _) = run(at(&testbed, folder.path(), &host)).await;
+    let variables: Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(variables, inventory["_meta"]["hostvars"]["static-deployed"]);
+    assert_eq!(variables["ansible_host"], "10.10.0.57");
+    assert_eq!(variables["ansible_user"], "ubuntu");
+    assert_eq!(variables["maas_image"], "ubuntu/jammy");
+    assert_eq!(variables["maas_owner"], "user1");
+    // Nobody knows the user of an image of somebody's own.
+    let own = &inventory["_meta"]["hostvars"]["static-deployed-admin"];
+    assert_eq!(own.get("ansible_user"), None);
+    assert_eq!(own["machine_pools"], "lab");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn machines_can_be_chosen_and_named() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let options = [
+        "--zone", "zone-a", "--zone", "zone-b", "--names", "fqdn", "--user", "ops",
+    ];
+    let (both, _) = inventory(&testbed, folder.path(), &options).await;
+    let names = ["static-deployed-admin.maas", "static-deployed.maas"];
+    assert_eq!(hosts(&both), names);
+    assert_eq!(both["_meta"]["hostvars"][names[0]]["ansible_user"], "ops");
+    // Of several tags a machine needs all.
+    let options = [
+        "--status", "ready", "--tag", "ssd", "--tag", "gpu", "--pool", "default",
+    ];
+    let (some, err) = inventory(&testbed, folder.path(), &options).await;
+    assert!(hosts(&some).contains(&"node11"), "{some}");
+    assert!(!hosts(&some).contains(&"node01"), "{some}");
+    assert_eq!(err, "", "free machines have no address");
+    for (option, there) in [
+        ("--zone", "zone-a"),
+        ("--pool", "pool-a"),
+        ("--tag", "ssd"),
+        ("--domain", "lab.test"),
+        ("--cluster", "none at all"),
+        ("--status", "Deployed"),
+    ] {
+        let ask = ["inventory", option, "nope"];
+        let (code, out, err) = run(at(&testbed, folder.path(), &ask)).await;
+        assert_eq!((code, &*out), (1, ""), "{option}");
+        assert!(err.contains("nope") && err.contains(there), "{err}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn trouble_with_palette_takes_no_machine_away() {
+    let testbed = Testbed::builder()
+        .speed(3000.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    for arguments in [
+        &["init", "cluster", "edge-lab"][..],
+        &["apply", "cluster.yaml", "--yes"],
+    ] {
+        let (code, _, err) = run(at(&testbed, folder, arguments)).await;
+        assert_eq!(code, 0, "{err}");
+    }
+    let (all, err) = inventory(&testbed, folder, &[]).await;
+    assert_eq!(err, "");
+    let nodes = all["cluster_edge_lab"]["hosts"].as_array().unwrap();
+    let workers = all["cluster_edge_lab_workers"]["hosts"].as_array().unwrap();
+    assert!(nodes.len() > workers.len(), "{all}");
+    let worker = workers[0].as_str().unwrap();
+    let variables = &all["_meta"]["hostvars"][worker];
+    assert_eq!(variables["ansible_user"], "spectro");
+    assert_eq!(variables["node_pool"], "workers");
+    let (chosen, _) = inventory(&testbed, folder, &["--cluster", "edge-lab"]).await;
+    assert_eq!(hosts(&chosen).len(), nodes.len());
+
+    for (variable, value) in [("PALETTE_API_KEY", "expired"), ("PALETTE_PROJECT", "gone")] {
+        let mut command = at(&testbed, folder, &["inventory"]);
+        command.env(variable, value);
+        let (code, out, err) = run(command).await;
+        let without: Value = serde_json::from_str(&out).unwrap();
+        assert_eq!((code, hosts(&without)), (0, hosts(&all)), "{err}");
+        assert_eq!(err.lines().count(), 1, "{err}");
+    }
+    // One cluster that cannot be read, and Palette as a whole.
+    let away = FaultKind::Status {
+        status: 503,
+        retry_after: None,
+        body: None,
+    };
+    for (path, group) in [("/v1/cloudconfigs/*", "edge-lab"), ("/v1/*", "no clusters")] {
+        testbed
+            .faults()
+            .order(Fault::new("*", path, away.clone()).times(500));
+        let (without, err) = inventory(&testbed, folder, &[]).await;
+        assert_eq!(hosts(&without), hosts(&all));
+        assert!(err.lines().count() == 1 && err.contains(group), "{err}");
+        testbed.faults().clear();
+    }
+    let mut command = at(&testbed, folder, &["inventory"]);
+    command.env("MAAS_API_KEY", "who:knows:it");
+    let (code, out, _) = run(command).await;
+    assert_eq!((code, &*out), (1, ""));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn one_host_is_answered_from_what_is_needed() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let paths = || {
+        let requests = testbed.history().requests().into_iter();
+        let paths = requests.map(|request| format!("{}?{}", request.path, request.query));
+        paths.collect::<Vec<_>>()
+    };
+    let (unknown, _) = inventory(&testbed, folder.path(), &["--host", "nope"]).await;
+    assert_eq!(unknown, json!({}));
+    let asked = paths();
+    assert_eq!(asked.len(), 1, "{asked:?}");
+    assert!(asked[0].contains("hostname=nope"), "{asked:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn another_users_machine_cannot_join_the_groups_of_the_callers_pools() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let (region, folder) = (testbed.region(), tempfile::tempdir().unwrap());
+    // The first machine belongs to user1. It is listed for as long as the admin has no pools of that name.
+    for hostname in ["static-deployed", "static-deployed-admin"] {
+        let machine = region.machine_named(hostname).unwrap();
+        let node = [("palette-maas.node", "lab/web/web-1")];
+        region.annotate(&machine.system_id, node).unwrap();
+        let (inventory, _) = inventory(&testbed, folder.path(), &["--list"]).await;
+        assert_eq!(inventory["pools_lab__web"]["hosts"], json!([hostname]));
+    }
+    let (variables, err) = inventory(&testbed, folder.path(), &["--host", "static-deployed"]).await;
+    assert_eq!(variables.get("machine_pools"), None);
+    assert!(err.contains("it belongs to user1"), "{err}");
+}

@@ -1,0 +1,249 @@
+//! What there is, the changes as they happen, and the documents of what runs.
+
+use std::io::{BufRead, BufReader};
+use std::process::{Child, Command};
+use std::sync::mpsc::{Receiver, channel};
+
+use serde_json::Value;
+use testbed::Testbed;
+
+use crate::support::{at, run};
+
+/// A command that goes on, with the lines that it writes into a pipe.
+struct Watching {
+    child: Child,
+    lines: Receiver<String>,
+}
+
+impl Watching {
+    fn begin(mut command: Command) -> Self {
+        let mut child = command.spawn().unwrap();
+        let out = BufReader::new(child.stdout.take().unwrap());
+        let (sender, lines) = channel();
+        std::thread::spawn(move || {
+            out.lines()
+                .try_for_each(|line| sender.send(line.unwrap()))
+                .ok()
+        });
+        Self { child, lines }
+    }
+
+    /// Waits for a line that says this.
+    async fn until(&self, expected: &str) -> String {
+        for _ in 0..600 {
+            while let Ok(line) = self.lines.try_recv() {
+                if line.contains(expected) {
+                    return line;
+                }
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(50)).await;
+        }
+        panic!("no line says {expected}")
+    }
+
+    async fn code(mut self) -> Option<i32> {
+        let ended = tokio::task::spawn_blocking(move || self.child.wait().unwrap().code());
+        ended.await.unwrap()
+    }
+
+    #[cfg(unix)]
+    fn press_ctrl_c(&self) {
+        let process = rustix::process::Pid::from_child(&self.child);
+        rustix::process::kill_process(process, rustix::process::Signal::INT).unwrap();
+    }
+}
+
+/// A test that fails leaves nothing running.
+impl Drop for Watching {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn changes_are_written_as_they_happen_until_it_is_gone() {
+    let testbed = Testbed::builder()
+        .speed(3000.0)
+        .healthy(true)
+        .start()
+        .await
+        .unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    let watch = |arguments: &[&str]| Watching::begin(at(&testbed, folder.path(), arguments));
+    palette_maas(&["init", "cluster", "edge"]).await;
+    let all = watch(&["status", "--watch"]);
+    let gateways = watch(&["gateway", "status", "-w", "-o", "json"]);
+    let gateway: Value = serde_json::from_str(&gateways.until("maas-gateway").await).unwrap();
+    assert_eq!(gateway["ready"], true);
+    assert_eq!(palette_maas(&["apply", "cluster.yaml", "--yes"]).await.0, 0);
+    all.until("edge: Running").await;
+
+    let one = watch(&["status", "edge", "-w"]);
+    one.until("state: Running").await;
+    let fields = watch(&["status", "cluster.yaml", "-w", "-o", "json"]);
+    let state: Value = serde_json::from_str(&fields.until("\"state\"").await).unwrap();
+    assert_eq!(
+        (&state["kind"], &state["state"]),
+        (&"state".into(), &"Running".into())
+    );
+    // Calls without an end write what happens in the same way.
+    let events = watch(&["palette", "cluster", "follow-events", "edge", "-o", "json"]);
+    let event: Value = serde_json::from_str(&events.until("ClusterCreated").await).unwrap();
+    assert_eq!(event["reason"], "ClusterCreated");
+    let machines = watch(&["maas", "machines", "watch", "-o", "csv"]);
+    machines.until("present,static-deployed,").await;
+    assert_eq!(palette_maas(&["delete", "edge", "--yes"]).await.0, 0);
+    machines.until("changed,node").await;
+    one.until("of control-plane is gone").await;
+    for ended in [one, fields, events] {
+        assert_eq!(ended.code().await, Some(0));
+    }
+    all.until("edge is gone").await;
+    for endless in [all, gateways, machines] {
+        endless.press_ctrl_c();
+        assert_eq!(endless.code().await, Some(130));
+    }
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn pools_at_rest_are_watched_with_few_requests() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |arguments: &[&str]| run(at(&testbed, folder.path(), arguments));
+    palette_maas(&["init", "pools"]).await;
+    assert_eq!(palette_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
+    let watching = Watching::begin(at(&testbed, folder.path(), &["status", "lab", "-w"]));
+    watching.until("is ready").await;
+    testbed.clock().set_speed(100.0).unwrap();
+    let began = testbed.clock().now();
+    testbed.history().clear();
+    tokio::time::sleep(std::time::Duration::from_secs(6)).await;
+    let minutes = testbed.clock().now().duration_since(began).as_secs() / 60;
+    let requests = testbed.history().requests().len() as i64;
+    assert!(
+        minutes > 5 && requests < 5 * minutes,
+        "{requests} in {minutes} minutes"
+    );
+    watching.press_ctrl_c();
+    assert_eq!(watching.code().await, Some(130));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pools_are_listed_described_and_named_when_a_name_is_wrong() {
+    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    // MAAS alone is enough.
+    let palette_maas = |arguments: &[&str]| {
+        let mut command = at(&testbed, folder.path(), arguments);
+        command
+            .env_remove("PALETTE_URL")
+            .env_remove("PALETTE_API_KEY");
+        run(command)
+    };
+    let (code, out, err) = palette_maas(&["pools", "list"]).await;
+    assert!(
+        code == 0 && out.is_empty() && err.contains("init pools"),
+        "{out}{err}"
+    );
+    assert_eq!(palette_maas(&["init", "pools"]).await.0, 0);
+    let file = folder.path().join("pools.yaml");
+    let text = std::fs::read_to_string(&file).unwrap();
+    assert!(
+        text.contains("# There are: default, zone-a, zone-b"),
+        "{text}"
+    );
+    std::fs::write(&file, text.replace("size: 1", "size: 2")).unwrap();
+    assert_eq!(palette_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
+
+    testbed.history().clear();
+    let (_, out, err) = palette_maas(&["pools", "list"]).await;
+    assert!(
+        out.ends_with("lab   workers  2         2 ready\n"),
+        "{out}{err}"
+    );
+    assert!(testbed.history().requests().len() <= 3);
+    assert_eq!(
+        palette_maas(&["status", "lab", "-o", "name"])
+            .await
+            .1
+            .lines()
+            .count(),
+        2
+    );
+    let (_, out, _) = palette_maas(&["status", "lab", "--no-headers"]).await;
+    assert!(
+        out.lines().count() == 2 && out.contains("workers  Running"),
+        "{out}"
+    );
+    let (_, out, _) = palette_maas(&["status", "lab", "-o", "csv"]).await;
+    assert!(out.starts_with("MACHINE,POOL,STATUS,"), "{out}");
+    for words in [
+        &["pools", "resume", "lob"][..],
+        &["pools", "pause", "lob"],
+        &["pools", "remove", "lob", "node01"],
+        &["pools", "readmit", "lob", "node01"],
+        &["status", "lob"],
+        &["describe", "lob"],
+    ] {
+        let (code, _, err) = palette_maas(words).await;
+        assert!(
+            code == 1 && err.contains("there are: lab"),
+            "{words:?}: {err}"
+        );
+    }
+
+    // What is described changes nothing, also where nobody knows the user data.
+    let (code, out, err) = palette_maas(&["describe", "lab"]).await;
+    assert_eq!(code, 0, "{err}");
+    std::fs::write(folder.path().join("described.yaml"), out).unwrap();
+    let plan = ["plan", "described.yaml", "--detailed-exitcode"];
+    assert_eq!(palette_maas(&plan).await.0, 0);
+    let text = std::fs::read_to_string(&file).unwrap();
+    let user_data = "    user_data: |\n      #cloud-config\n      packages: [jq]\n";
+    std::fs::write(&file, text + user_data).unwrap();
+    assert_eq!(palette_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
+    let (_, out, err) = palette_maas(&["describe", "lab"]).await;
+    assert!(err.contains("workers-user-data.yaml"), "{err}");
+    std::fs::write(folder.path().join("described.yaml"), out).unwrap();
+    let (code, _, err) = palette_maas(&plan).await;
+    assert!(code == 1 && err.contains("workers-user-data.yaml"), "{err}");
+    let cloud_config = "#cloud-config\npackages: [jq]\n";
+    std::fs::write(folder.path().join("workers-user-data.yaml"), cloud_config).unwrap();
+    let (code, out, err) = palette_maas(&plan).await;
+    assert_eq!(code, 0, "{out}{err}");
+}
+
+/// `| grep -m1 Deployed` goes away as soon as it has seen it.
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn a_watch_ends_with_its_reader() {
+    use std::io::{BufRead, BufReader};
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    for watch in [
+        &["maas", "machines", "watch", "--hostname", "node01"][..],
+        &["gateway", "status", "--watch"],
+    ] {
+        let mut watch = at(&testbed, folder.path(), watch);
+        let ended = tokio::task::spawn_blocking(move || {
+            let mut child = watch.spawn().unwrap();
+            let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
+            assert!(lines.next().unwrap().is_ok());
+            drop(lines);
+            // Nothing happens to the machine any more.
+            for _ in 0..100 {
+                if let Some(status) = child.try_wait().unwrap() {
+                    return status.code();
+                }
+                std::thread::sleep(std::time::Duration::from_millis(100));
+            }
+            child.kill().unwrap();
+            None
+        });
+        assert_eq!(ended.await.unwrap(), Some(0));
+    }
+}

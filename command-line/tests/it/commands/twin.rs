@@ -1,0 +1,122 @@
+//! Regions that are saved, and simulated regions that begin like them.
+
+use serde_json::{Value, json};
+use testbed::Testbed;
+
+use crate::support::{at, command, run};
+
+/// Servers that begin like a region in a file.
+async fn like(file: &std::path::Path) -> Testbed {
+    let region = testbed::maas::SavedRegion::read(&std::fs::read(file).unwrap()).unwrap();
+    Testbed::builder().like_saved(region).start().await.unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_twin_answers_like_its_region() {
+    let region = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let save = ["twin", "save", "region.json"];
+    let (code, _, err) = run(at(&region, folder.path(), &save)).await;
+    assert_eq!(code, 0, "{err}");
+    let twin = like(&folder.path().join("region.json")).await;
+    for list in [
+        "machines",
+        "zones",
+        "subnets",
+        "tags",
+        "fabrics",
+        "devices",
+        "boot-resources",
+    ] {
+        let ask = ["maas", list, "list", "-o", "json"];
+        let theirs = run(at(&region, folder.path(), &ask)).await.1;
+        let ours = run(at(&twin, folder.path(), &ask)).await.1;
+        assert!(theirs == ours && theirs.len() > 100, "{list}: {ours}");
+    }
+    // It is as much alive as the recorded one.
+    let deploy = ["maas", "machine", "deploy", "node01"];
+    assert_eq!(run(at(&twin, folder.path(), &deploy)).await.0, 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_twin_has_the_machine_pools_of_its_region() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let region = testbed.region();
+    let mut machines = region.machines().into_iter();
+    let free = machines
+        .by_ref()
+        .filter(|machine| machine.status == "Ready");
+    for (number, machine) in free.take(3).enumerate() {
+        // MAAS finds it by this name, and shows it nowhere.
+        region
+            .allocate(&machine.system_id, "admin", "palette-maas.lab")
+            .unwrap();
+        let node = format!("lab/web/web-{number}");
+        region
+            .annotate(&machine.system_id, [("palette-maas.node", &*node)])
+            .unwrap();
+        if number == 0 {
+            region.deploy(&machine.system_id, "jammy").unwrap();
+        }
+    }
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    let status = |name: &str| {
+        let pools = json!({"schema_version": 1, "name": name, "pools": [{"name": "web", "size": 3, "image": "ubuntu/jammy"}]});
+        std::fs::write(folder.join("pools.yaml"), pools.to_string()).unwrap();
+        ["status", "pools.yaml"]
+    };
+    let theirs = run(at(&testbed, folder, &status("lab"))).await.1;
+    assert_eq!(theirs.lines().count(), 4, "{theirs}");
+    for (file, options, name) in [
+        ("region.json", &[][..], "lab"),
+        ("other.json", &["--anonymous"], "anon-machine-pool0001"),
+    ] {
+        let save = [&["twin", "save", file], options].concat();
+        let (code, _, err) = run(at(&testbed, folder, &save)).await;
+        assert_eq!(code, 0, "{err}");
+        let twin = like(&folder.join(file)).await;
+        let ours = run(at(&twin, folder, &status(name))).await.1;
+        match options {
+            [] => assert_eq!(ours, theirs),
+            _ => assert_eq!(ours.lines().count(), 4, "{ours}"),
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn files_of_other_releases_are_read_or_refused_by_their_number() {
+    let folder = tempfile::tempdir().unwrap();
+    let simulate = |region: Value| {
+        std::fs::write(folder.path().join("region.json"), region.to_string()).unwrap();
+        run(command(
+            folder.path(),
+            &["simulate", "--like", "region.json"],
+        ))
+    };
+    let (code, _, err) = simulate(json!({"version": 7, "machines/": {"in": "another form"}})).await;
+    assert!(
+        code == 1 && err.contains("version 7") && err.contains("update"),
+        "{err}"
+    );
+    let (code, _, err) = simulate(json!(["anything"])).await;
+    assert!(code == 1 && err.contains("twin save"), "{err}");
+    let too_many = vec![json!({}); 30_000];
+    let (code, _, err) = simulate(json!({"machines/": too_many})).await;
+    assert!(code == 1 && err.contains("up to 25000"), "{err}");
+    let many = ["simulate", "--machines", "1000000"];
+    let (code, _, err) = run(command(folder.path(), &many)).await;
+    assert!(code == 1 && err.contains("up to 25000"), "{err}");
+
+    // The first files had no version, and whole lists of MAAS.
+    let recording =
+        include_str!("../../../../tests/recordings/maas-3.7.3/001-machines-all-initial.json");
+    let mut recording: Value = serde_json::from_str(recording).unwrap();
+    let region = json!({"machines/": recording["response"]["json"].take()});
+    std::fs::write(folder.path().join("first.json"), region.to_string()).unwrap();
+    let twin = like(&folder.path().join("first.json")).await;
+    let recorded = Testbed::builder().start().await.unwrap();
+    let list = ["maas", "machines", "list", "-o", "json"];
+    let theirs = run(at(&recorded, folder.path(), &list)).await.1;
+    assert_eq!(run(at(&twin, folder.path(), &list)).await.1, theirs);
+}

@@ -1,0 +1,3 @@
+//! Tests of endpoints, credentials and profiles.
+
+mod servers;

@@ -1,0 +1,182 @@
+//! What a watch serves while it runs.
+
+use std::{
+    io::{Read, Write},
+    net::{TcpListener, TcpStream},
+    process::Stdio,
+    time::{Duration, Instant},
+};
+
+use serde_json::Value;
+use tempfile::TempDir;
+use testbed::{Fault, FaultKind, Testbed};
+
+use crate::support::{at, run};
+
+/// Asks as Prometheus and Kubernetes do; nothing while nobody listens.
+fn get(port: u16, path: &str) -> Option<String> {
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).ok()?;
+    write!(
+        stream,
+        "GET {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"
+    )
+    .ok()?;
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer).ok()?;
+    Some(answer)
+}
+
+/// Servers, a folder with `pools.yaml`, and a free port.
+async fn bench() -> (Testbed, TempDir, u16) {
+    let testbed = Testbed::builder().speed(2000.0).healthy(true);
+    let folder = tempfile::tempdir().unwrap();
+    let document =
+        "{name: lab, pools: [{name: storage, size: 2, image: ubuntu/jammy, machines: {}}]}";
+    std::fs::write(folder.path().join("pools.yaml"), document).unwrap();
+    let testbed = testbed.start().await.unwrap();
+    let free = TcpListener::bind("127.0.0.1:0").unwrap();
+    (testbed, folder, free.local_addr().unwrap().port())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn metrics_are_served_while_maas_does_not_answer() {
+    let (testbed, folder, port) = bench().await;
+    let address = format!("127.0.0.1:{port}");
+    let watch = [
+        "apply",
+        "pools.yaml",
+        "--watch",
+        "--yes",
+        "--listen",
+        &address,
+    ];
+    let mut watching = at(&testbed, folder.path(), &watch);
+    let mut watching = watching
+        .stderr(Stdio::null())
+        .stdout(Stdio::null())
+        .spawn()
+        .unwrap();
+    for _ in 0..600 {
+        let requests = testbed.history().requests();
+        if requests.iter().any(|it| it.query.contains("op=deploy")) {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    let silent = Fault::new("GET", "/MAAS/*", FaultKind::Delay { ms: 60_000 });
+    testbed.faults().order(silent.times(100));
+    let asked = Instant::now();
+    let metrics = get(port, "/metrics").unwrap_or_default();
+    let took = asked.elapsed();
+    watching.kill().unwrap();
+    watching.wait().unwrap();
+    assert!(metrics.contains("last_good_answer_age"), "{metrics}");
+    assert!(took < Duration::from_secs(20), "{took:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_watch_serves_metrics_without_the_name_of_a_server() {
+    let (testbed, folder, port) = bench().await;
+    let address = format!("127.0.0.1:{port}");
+    let watch = [
+        "apply",
+        "pools.yaml",
+        "--watch",
+        "--yes",
+        "--log-format",
+        "json",
+        "--listen",
+        &address,
+    ];
+    let mut watching = at(&testbed, folder.path(), &watch);
+    let log = std::fs::File::create(folder.path().join("log")).unwrap();
+    let mut watching = watching.stderr(log).stdout(Stdio::null()).spawn().unwrap();
+    let mut metrics = String::new();
+    for _ in 0..600 {
+        metrics = get(port, "/metrics").unwrap_or_default();
+        let log = std::fs::read_to_string(folder.path().join("log")).unwrap();
+        let is_there =
+            metrics.contains("palette_maas_machines{pool=\"storage\",state=\"Running\"} 2");
+        // The machines may be counted before anybody is told.
+        if is_there && log.contains("\"kind\":\"node\"") {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    assert!(
+        metrics.contains("palette_maas_calls_total{operation=\"machine.deploy\",outcome=\"ok\"} 2"),
+        "{metrics}"
+    );
+    let none_failed = "palette_maas_failures_total{code=\"MACHINE_FAILED\"} 0";
+    assert!(metrics.contains(none_failed), "{metrics}");
+    assert!(
+        !metrics.contains("node0") && metrics.contains("# TYPE palette_maas_calls_total counter"),
+        "{metrics}"
+    );
+    assert!(get(port, "/healthz").unwrap().starts_with("HTTP/1.1 200"));
+    assert!(get(port, "/").unwrap().starts_with("HTTP/1.1 404"));
+
+    // The same port once more ends the command before it has done anything.
+    let (code, _, err) = run(at(&testbed, folder.path(), &watch[..])).await;
+    assert!(code == 1 && err.contains("cannot listen at"), "{err}");
+
+    watching.kill().unwrap();
+    watching.wait().unwrap();
+    let log = std::fs::read_to_string(folder.path().join("log")).unwrap();
+    let lines: Vec<Value> = log
+        .lines()
+        .map(|line| serde_json::from_str(line).unwrap())
+        .collect();
+    assert!(
+        lines
+            .iter()
+            .all(|line| line["time"].is_string() && line["message"].is_string())
+    );
+    assert!(
+        lines
+            .iter()
+            .any(|line| line["kind"] == "node" && line["pool"] == "storage")
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn idle_clients_are_disconnected_and_do_not_block_health_checks() {
+    let (testbed, folder, port) = bench().await;
+    let address = format!("127.0.0.1:{port}");
+    let watch = [
+        "apply",
+        "pools.yaml",
+        "--watch",
+        "--yes",
+        "--listen",
+        &address,
+    ];
+    let mut watching = at(&testbed, folder.path(), &watch);
+    let mut watching = watching
+        .stderr(Stdio::null())
+        .stdout(Stdio::null())
+        .spawn()
+        .unwrap();
+    let started = Instant::now();
+    while get(port, "/healthz").is_none() && started.elapsed() < Duration::from_secs(60) {
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    let idle = (0..100).filter_map(|_| TcpStream::connect(&address).ok());
+    let idle: Vec<TcpStream> = idle.collect();
+    let health = get(port, "/healthz").unwrap_or_default();
+    let is_open = |mut stream: &TcpStream| {
+        stream.set_nonblocking(true).unwrap();
+        stream
+            .read(&mut [0])
+            .is_err_and(|error| error.kind() == std::io::ErrorKind::WouldBlock)
+    };
+    let open = idle.iter().filter(|stream| is_open(stream)).count();
+    watching.kill().unwrap();
+    watching.wait().unwrap();
+    assert!(health.starts_with("HTTP/1.1 200"), "{health}");
+    assert!(
+        idle.len() == 100 && open <= 32,
+        "{open} of {} are open",
+        idle.len()
+    );
+}

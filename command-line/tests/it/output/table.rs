@@ -1,0 +1,181 @@
+//! Lists in columns, sorted, and for other programs.
+
+use serde_json::Value;
+use testbed::Testbed;
+
+use crate::support::{at, run};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn each_list_has_what_its_readers_look_for() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let palette_maas = |words: &str| {
+        let words: Vec<&str> = words.split(' ').collect();
+        run(at(&testbed, folder.path(), &words))
+    };
+    for (words, columns, row) in [
+        ("maas ip-ranges list", "ID START END TYPE", "10.10.0.200"),
+        (
+            "maas interfaces list node01",
+            "NAME ID TYPE MAC",
+            "eth0 1 physical 52:54:00:00:01:01",
+        ),
+        (
+            "maas block-devices list node01",
+            "NAME ID TYPE SIZE",
+            "sda 1 physical 150 GB",
+        ),
+        ("maas subnets list", "NAME ID CIDR", "10.10.0.0/24"),
+        (
+            "palette cluster-profiles list",
+            "NAME ID VERSION TYPE CLOUD KUBERNETES",
+            "maas 1.32.8",
+        ),
+    ] {
+        let (code, out, err) = palette_maas(words).await;
+        assert_eq!(code, 0, "{words}: {err}");
+        let lines = out.lines().map(|line| {
+            let cells: Vec<&str> = line.split_whitespace().collect();
+            cells.join(" ")
+        });
+        let lines: Vec<String> = lines.collect();
+        assert!(lines[0].starts_with(columns), "{words}: {out}");
+        assert!(
+            lines.iter().any(|line| line.contains(row)),
+            "{words}: {out}"
+        );
+    }
+    let (_, out, _) = palette_maas(
+        "maas machines list --status Ready --pool pool-a --zone zone-b --min-cpu 999 -o name",
+    )
+    .await;
+    assert_eq!(out, "", "no name is no line");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn columns_and_order_are_chosen_as_for_kubectl() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let machines = |options: &str| {
+        let words = ["maas", "machines", "list", "--status", "Ready"];
+        let words: Vec<&str> = words.into_iter().chain(options.split(' ')).collect();
+        run(at(&testbed, folder.path(), &words))
+    };
+    let (code, out, err) = machines(
+        "-o custom-columns=NAME:.hostname,MAC:.interface_set[*].mac_address --sort-by name",
+    )
+    .await;
+    assert_eq!(code, 0, "{err}");
+    let lines: Vec<&str> = out.lines().collect();
+    assert_eq!(lines[0], "NAME    MAC");
+    assert_eq!(lines[1], "node01  52:54:00:00:01:01,52:54:00:00:01:02");
+
+    let (_, out, _) = machines("-o csv=hostname,memory,zone --sort-by -memory --no-headers").await;
+    let memory = |line: &str| line.split(',').nth(1).unwrap().parse::<u64>().unwrap();
+    let sizes: Vec<u64> = out.lines().map(memory).collect();
+    assert!(
+        sizes.len() > 3 && sizes.is_sorted_by(|a, b| a >= b),
+        "{out}"
+    );
+
+    // The same machines in every format.
+    let (_, json, _) = machines("-o json").await;
+    let all: Vec<Value> = serde_json::from_str(&json).unwrap();
+    let (_, yaml, _) = machines("-o yaml").await;
+    assert_eq!(yaml.matches("\n  system_id: ").count(), all.len());
+    let (_, csv, _) = machines("-o csv").await;
+    assert_eq!(csv.lines().count(), all.len() + 1);
+
+    testbed.history().clear();
+    for (options, expected) in [
+        ("-o custom-columns=NAME:.hostnme", "did you mean `hostname`"),
+        ("-o csv=", "path to a field"),
+        ("--sort-by sise", "there is no field `sise`"),
+        ("-o custom-columns", "custom-columns=NAME:.hostname"),
+        ("-o xml", "custom-columns, json, yaml"),
+    ] {
+        let (code, out, err) = machines(options).await;
+        assert_eq!((code, &*out), (1, ""), "{options}: {err}");
+        assert!(err.contains(expected), "{options}: {err}");
+        assert_eq!(err.lines().count(), 1, "{err}");
+    }
+    assert!(
+        testbed.history().requests().is_empty(),
+        "no server is asked"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn settings_are_the_text_that_was_typed() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let configuration = |words: &[&str]| {
+        let words = [&["maas", "configuration"], words].concat();
+        run(at(&testbed, folder.path(), &words))
+    };
+    for text in ["007", "1.10", "true", "a: b", "[lab]"] {
+        assert_eq!(configuration(&["set", "maas_name", text]).await.0, 0);
+        let (_, out, err) = configuration(&["get", "maas_name"]).await;
+        assert_eq!(out.trim_end(), text, "{err}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_what_gives_access_is_hidden() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let power = [
+        "maas",
+        "machine",
+        "power-parameters",
+        "node01",
+        "-o",
+        "json",
+    ];
+    let (_, out, _) = run(at(&testbed, folder.path(), &power)).await;
+    let shown: Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(shown["power_pass"], "***");
+    assert!(
+        shown["power_address"]
+            .as_str()
+            .unwrap()
+            .starts_with("qemu+ssh://")
+    );
+    let power = [&power[..], &["--show-secrets"]].concat();
+    let (_, out, _) = run(at(&testbed, folder.path(), &power)).await;
+    assert!(!out.contains("***"), "{out}");
+
+    // An address with a password in it, and a name that would colour the terminal.
+    for (setting, value) in [
+        ("http_proxy", "http://eve:hidden@proxy.lab:3128"),
+        ("maas_name", "\u{1b}[31mred"),
+    ] {
+        let set = ["maas", "configuration", "set", setting, value];
+        assert_eq!(run(at(&testbed, folder.path(), &set)).await.0, 0);
+    }
+    let get = ["maas", "configuration", "get", "http_proxy"];
+    let (_, out, _) = run(at(&testbed, folder.path(), &get)).await;
+    assert_eq!(out, "http://eve:***@proxy.lab:3128\n");
+}
+
+#[cfg(target_os = "linux")]
+#[tokio::test(flavor = "multi_thread")]
+async fn what_cannot_be_written_is_said_in_a_line() {
+    let testbed = Testbed::builder().start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let list = ["maas", "machines", "list", "-o", "json"];
+    let mut full = at(&testbed, folder.path(), &list);
+    full.stdout(std::fs::File::create("/dev/full").unwrap());
+    let (code, _, err) = run(full).await;
+    assert!(code == 1 && err.contains("No space left"), "{err}");
+    assert_eq!(err.lines().count(), 1, "{err}");
+
+    let mut closed = at(&testbed, folder.path(), &list);
+    let ended = tokio::task::spawn_blocking(move || {
+        let mut child = closed.spawn().unwrap();
+        drop(child.stdout.take());
+        child.wait_with_output().unwrap()
+    });
+    let output = ended.await.unwrap();
+    assert_eq!((output.status.code(), &*output.stderr), (Some(0), &b""[..]));
+}

@@ -1,0 +1,122 @@
+//! Runs the `palette-maas` binary, with pipes or in a pseudo-terminal.
+
+use std::path::Path;
+use std::process::{Command, Output, Stdio};
+
+use testbed::Testbed;
+
+/// The command without any servers, in a folder of its own.
+pub(crate) fn command(folder: &Path, arguments: &[&str]) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_palette-maas"));
+    command.args(arguments).current_dir(folder);
+    for name in [
+        "MAAS_URL",
+        "MAAS_API_URL",
+        "MAAS_API_KEY",
+        "PALETTE_URL",
+        "PALETTE_API_KEY",
+        "PALETTE_PROJECT",
+        "SPECTROCLOUD_HOST",
+        "SPECTROCLOUD_APIKEY",
+        "PALETTE_MAAS_PROFILE",
+    ] {
+        command.env_remove(name);
+    }
+    command
+        .env("XDG_CONFIG_HOME", folder)
+        .env("KUBECONFIG", folder.join("management.kubeconfig"))
+        .stdin(Stdio::null())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
+    command
+}
+
+/// The same, pointed at these servers.
+pub(crate) fn at(testbed: &Testbed, folder: &Path, arguments: &[&str]) -> Command {
+    let mut command = command(folder, arguments);
+    command.envs(testbed.environment().unwrap());
+    command
+}
+
+/// Exit code, standard output and standard error.
+pub(crate) fn said(output: &Output) -> (i32, String, String) {
+    let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
+    (
+        output.status.code().unwrap(),
+        text(&output.stdout),
+        text(&output.stderr),
+    )
+}
+
+/// Runs the command while the servers answer.
+pub(crate) async fn run(mut command: Command) -> (i32, String, String) {
+    let ended = tokio::task::spawn_blocking(move || command.output().unwrap());
+    said(&ended.await.unwrap())
+}
+
+/// Runs the command on a terminal. Each answer is typed after its question has appeared; answers the exit code and all that stood there.
+#[cfg(unix)]
+pub(crate) async fn on_a_terminal(
+    command: Command,
+    answers: Vec<(&'static str, String)>,
+) -> (i32, String) {
+    let answers = answers.into_iter();
+    let answers = answers.map(|(question, answer)| (question, Box::new(|| answer) as Answer));
+    on_a_terminal_doing(command, answers.collect()).await
+}
+
+/// What is done once a question has appeared, and typed then.
+pub(crate) type Answer = Box<dyn FnOnce() -> String + Send>;
+
+/// The same with answers that take some doing.
+#[cfg(unix)]
+pub(crate) async fn on_a_terminal_doing(
+    mut command: Command,
+    answers: Vec<(&'static str, Answer)>,
+) -> (i32, String) {
+    use std::io::{Read, Write};
+
+    use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
+    let ours = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
+    grantpt(&ours).unwrap();
+    unlockpt(&ours).unwrap();
+    let name = ptsname(&ours, Vec::new()).unwrap();
+    let theirs = move || {
+        let mut options = std::fs::File::options();
+        let terminal = options.read(true).write(true).open(name.to_str().unwrap());
+        terminal.unwrap()
+    };
+    command.stdin(theirs()).stdout(theirs()).stderr(theirs());
+    let talk = move || {
+        let mut child = command.spawn().unwrap();
+        // The terminal ends with the last program that has it open.
+        drop(command);
+        let mut terminal = std::fs::File::from(ours);
+        let (mut seen, mut done) = (Vec::new(), 0);
+        let mut answers = answers.into_iter().peekable();
+        let mut piece = [0; 1024];
+        while let Ok(length @ 1..) = terminal.read(&mut piece) {
+            seen.extend_from_slice(&piece[..length]);
+            let text = String::from_utf8_lossy(&seen[done..]).into_owned();
+            if let Some((_, answer)) = answers.next_if(|(question, _)| text.contains(question)) {
+                done = seen.len();
+                // What is typed before the terminal hides it is thrown away.
+                while text.contains("API key of") && !hides(theirs()) {
+                    std::thread::sleep(std::time::Duration::from_millis(10));
+                }
+                writeln!(terminal, "{}", answer()).unwrap();
+            }
+        }
+        let code = child.wait().unwrap().code().unwrap();
+        (code, String::from_utf8_lossy(&seen).into_owned())
+    };
+    tokio::task::spawn_blocking(talk).await.unwrap()
+}
+
+/// Whether the terminal shows nothing of what is typed.
+#[cfg(unix)]
+fn hides(terminal: std::fs::File) -> bool {
+    let settings = Command::new("stty").arg("-a").stdin(terminal).output();
+    let settings = String::from_utf8(settings.unwrap().stdout).unwrap();
+    settings.split_whitespace().any(|word| word == "-echo")
+}
