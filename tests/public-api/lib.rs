@@ -1,0 +1,18 @@
+//! Type-checks the recorded Rust API of earlier versions against the current `palette-maas` crate.
+//!
+//! A compile error in a record means that a change breaks existing programs. Fix the crate, not the record: see
+//! `docs/compatibility.md`.
+
+#![allow(
+    warnings,
+    clippy::all,
+    missing_docs,
+    reason = "the records are generated and never run"
+)]
+
+#[macro_use]
+mod macros;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-c788ab80/rust/mod.rs"]
+mod api_c788ab80;
