@@ -165,7 +165,6 @@ impl Agreement {
     }
 
     /// The same for another purpose. What is deleted is named, so that its document makes no difference.
-    #[cfg(feature = "cluster-api-and-pools")]
     pub(crate) fn meant_to(self, purpose: Purpose) -> Self {
         let document = match purpose {
             Purpose::Delete => String::new(),
@@ -481,7 +480,6 @@ impl Bounds {
     }
 
     /// For templates that no machine uses any more.
-    #[cfg(feature = "cluster-api-and-pools")]
     pub(crate) fn permit_unused(&self) -> Permit {
         Permit(())
     }
@@ -506,7 +504,6 @@ impl Bounds {
     ///
     /// # Errors
     /// As [`Bounds::permit`].
-    #[cfg(feature = "cluster-api-and-pools")]
     pub(crate) fn permit_asked(&self, name: &str) -> Result<Permit, Error> {
         match self.agreed {
             None => Ok(Permit(())),

@@ -15,14 +15,11 @@ mod fault;
 mod file;
 mod mistakes;
 mod rest;
-#[cfg(feature = "cluster-api-and-pools")]
 mod several;
 mod yaml;
 
-#[cfg(feature = "cluster-api-and-pools")]
 pub(crate) use self::several::texts;
 pub use self::{encoding::decode, file::ClusterFile};
-#[cfg(feature = "cluster-api-and-pools")]
 pub(crate) use encoding::ReferencedFiles;
 pub(crate) use encoding::{looks_like_path, read_file};
 

@@ -23,15 +23,12 @@
 //! manages.
 
 mod agreement;
-#[cfg(feature = "cluster-api-and-pools")]
 pub mod any;
 mod apply;
 mod approval;
 mod backend;
 mod changes;
-#[cfg(feature = "cluster-api-and-pools")]
 mod cluster_api;
-#[cfg(feature = "cluster-api-and-pools")]
 mod cluster_manager;
 mod compare;
 mod created;
@@ -41,27 +38,22 @@ mod differing;
 #[doc(hidden)]
 pub mod doctor;
 pub mod document;
-#[cfg(feature = "cluster-api-and-pools")]
 mod drain_rule;
 mod edits;
 mod event;
 mod facts;
 mod follow;
 mod holder;
-#[cfg(feature = "cluster-api-and-pools")]
 mod kubernetes;
 mod late;
 mod look;
 mod loss_limit;
 mod machine_failures;
 mod maintenance;
-#[cfg(feature = "cluster-api-and-pools")]
 pub mod manifests;
 mod operation;
 mod palette;
-#[cfg(feature = "cluster-api-and-pools")]
 pub mod plain;
-#[cfg(feature = "cluster-api-and-pools")]
 pub mod pools;
 mod preflight;
 mod preview;
@@ -79,7 +71,6 @@ mod watch_options;
 mod world;
 mod written;
 
-#[cfg(feature = "cluster-api-and-pools")]
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use agreement::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
 pub use apply::{APPROVAL_NEEDED, AppliedCluster, ApplyOptions};
@@ -99,7 +90,6 @@ pub use maintenance::IN_MAINTENANCE;
 pub use operation::{Left, Operation};
 pub use palette::gateway;
 pub use palette::{CreatedCluster, Driver, UpdateOptions, UpdatePreview, UpdatedCluster};
-#[cfg(feature = "cluster-api-and-pools")]
 pub use pools::{PoolDriver, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use preview::{ClusterPreview, Unfinished};

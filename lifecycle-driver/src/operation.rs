@@ -176,7 +176,6 @@ fn naming(error: Error, created: &Created) -> Error {
     error.with_details(Value::Object(details))
 }
 
-#[cfg(feature = "cluster-api-and-pools")]
 impl<T: 'static> Operation<T> {
     /// The same operation, whose result becomes another one.
     pub(crate) fn map<U: 'static>(self, into: fn(T) -> Result<U, Error>) -> Operation<U> {

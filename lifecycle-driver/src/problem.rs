@@ -63,7 +63,6 @@ impl Problem {
     }
 
     /// Something that should be known, with a code that the rules do not have.
-    #[cfg(feature = "cluster-api-and-pools")]
     pub(crate) fn warning(code: &'static str, message: impl Into<String>) -> Self {
         Self::of_error(&Error::refused(code, message.into())).into_warning()
     }

@@ -61,7 +61,6 @@ impl Turnover {
     }
 
     /// Machines that come in nobody's place.
-    #[cfg(feature = "cluster-api-and-pools")]
     pub(crate) fn added(&self) -> usize {
         let pools = self.0.values();
         pools.map(|pool| pool.deployed - pool.replaced()).sum()
@@ -100,7 +99,6 @@ impl Turnover {
 }
 
 /// Whether a plan has an action of this name, such as `deploy`, for a pool.
-#[cfg(feature = "cluster-api-and-pools")]
 pub(crate) fn does(plan: &Plan, verb: &str, pool: &str) -> bool {
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
     actions.any(|action| action.verb.name() == verb && action.pool() == Some(pool))

@@ -26,13 +26,11 @@ pub(crate) fn looks_like_path(value: &str) -> bool {
 }
 
 /// Reads the files that one document refers to, such as user data and addons.
-#[cfg(feature = "cluster-api-and-pools")]
 pub(crate) struct ReferencedFiles<'a> {
     folder: &'a Path,
     bytes_read: usize,
 }
 
-#[cfg(feature = "cluster-api-and-pools")]
 impl<'a> ReferencedFiles<'a> {
     /// Maximum total size. A document can refer to the same large file thousands of times.
     const MAX_BYTES: usize = 256 << 20;

@@ -254,7 +254,6 @@ pub(crate) async fn subnets(
 }
 
 /// The machines that the specification's pools could take or have taken: a MAAS may have thousands of others.
-#[cfg(feature = "cluster-api-and-pools")]
 pub(crate) async fn machines_of(
     maas: &maas_client::Client,
     spec: &ClusterSpec,

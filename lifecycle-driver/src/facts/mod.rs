@@ -1,7 +1,6 @@
 //! What MAAS has of the things that a document names, and names that are nearly right.
 
 pub(crate) mod guests;
-#[cfg(feature = "cluster-api-and-pools")]
 pub(crate) mod in_memory;
 pub(crate) mod maas;
 pub(crate) mod vm_hosts;

@@ -43,7 +43,6 @@ mod project;
 mod repave;
 mod request;
 mod rollout;
-#[cfg(feature = "cluster-api-and-pools")]
 mod service;
 mod turns;
 mod update;
